@@ -2,7 +2,6 @@
   import { untrack, type Snippet } from 'svelte';
   import { itemAddress } from '#shared/learning/course/course.ts';
   import { nextInCourse } from '#shared/learning/course/paths.ts';
-  import { isMistake } from '#shared/engine/game/verdict.ts';
   import { withBase } from '../platform/browser/base.ts';
   import { goBack } from '../platform/browser/navigation.ts';
   import Icon from '../ui/parts/Icon.svelte';
@@ -53,7 +52,7 @@
 
   untrack(() => {
     // A program's game opens at the program's mistake.
-    const mistake = game.verdict?.violations.find((one) => one.by === program && isMistake(one));
+    const mistake = game.account?.mistakes.find(({ by }) => by === program);
     game.head.go(mistake?.seq ?? game.opening(replayTargetIn(location.search, session).as));
   });
 </script>

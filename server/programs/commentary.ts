@@ -62,7 +62,7 @@ export function refusalCommentary({ code, params }: Refused): string {
 }
 
 export function verdictWords(verdict: Verdict, seat: Seat): string {
-  const { outcome, chosen, mistakes, safeMoves } = accountOf(verdict, null);
+  const { outcome, chosen, mistakes, slowMoves, safeMoves } = accountOf(verdict, null);
   const values = [...new Set(chosen.map(({ value }) => value))].join(' and ');
   const result = {
     consensus: `consensus on ${values}`,
@@ -77,7 +77,9 @@ export function verdictWords(verdict: Verdict, seat: Seat): string {
     // Scripts may match this line, so it keeps the judge's own terms.
     `Verdict: ${result}. The battle was a ${verdict.battle.outcome}.`,
     ...(broken.length === 0 ? [`${seat} broke no rule.`] : broken),
-    ...rulesIn(safeMoves).map((rule) => `${seat} made a safe move that differs from the textbook's, ${rule}`),
+    ...rulesIn([...slowMoves, ...safeMoves]).map(
+      (rule) => `${seat} made a safe move that differs from the textbook's, ${rule}`,
+    ),
   ].join('\n');
 }
 

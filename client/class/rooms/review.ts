@@ -50,9 +50,9 @@ export function instructorReviewOf(
   return { account, isPlain, isGoalMet, from: { seq, at }, summary };
 }
 
-/** The turning point: the move to blame, or else the gravest mistake, the decision or the raid, or the last event. */
-function turnOf({ blame, mistakes, won }: Account, { beats }: GameSummary): number {
-  const mistake = blame[0] ?? mistakes.find(({ severity }) => severity === 'unsafe') ?? mistakes[0];
+/** The turning point: the failure's first cause, or else the gravest mistake, the decision or the raid, or the last event. */
+function turnOf({ failure, mistakes, won }: Account, { beats }: GameSummary): number {
+  const mistake = failure?.causes[0] ?? mistakes.find(({ severity }) => severity === 'unsafe') ?? mistakes[0];
   const decisive = beats.find(({ tone }) => tone === (won ? 'chosen' : 'warning'));
   return (mistake ?? decisive ?? beats.at(-1))?.seq ?? 0;
 }

@@ -11,6 +11,7 @@
   import type { GameView, RoomView } from '#shared/wire/room-view.ts';
   import type { DawnBattle } from '../../ui/board/battle.ts';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
+  import { causesIn } from '#shared/engine/replay/diagnosis.ts';
   import { m } from '#messages';
   import { lastPlayedLesson } from '../model/room-view.ts';
   import { stoppedMovesIn } from '../model/stopped-moves.ts';
@@ -120,7 +121,7 @@
     if (won === true) return lesson.headline !== undefined && account.outcome === 'undecided' ? [] : summary.cause;
     // The player's own mistakes explain a failed lesson, even if they did the armies no harm.
     const own = summary.charges.filter(({ kind, isOwn }) => kind === 'mistake' && isOwn).slice(0, 2);
-    if (own.length === 0 || account.blame.length > 0) return summary.cause;
+    if (own.length === 0 || causesIn(account).length > 0) return summary.cause;
     return [...own.map(({ words }) => words), m.dawn_sentence({ words: summary.headline.words })];
   }
 </script>

@@ -9,7 +9,7 @@
   import { eventNumbersWords, SHOWN } from '../../ui/words/events.ts';
   import { listed } from '../../ui/words/text.ts';
 
-  /** Mistakes, what the rain did, and safe moves that differ from the textbook's. A safe move gets no warning sign. */
+  /** Mistakes, slow moves, what the rain did, and safe moves that differ from the textbook's, which get no warning sign. */
   interface Props {
     charges: readonly RuleCharge[];
     /** Whether to show rule ids and event numbers. A player's own verdict has neither. */
@@ -52,8 +52,9 @@
             {#if kind === 'rain'}
               <span>{m.verdict_rain()}</span>
             {:else}
-              <b class={{ 'fault-text': severity === 'unsafe' }}>{SEVERITIES[severity].word()}</b>
-              <span>{SEVERITIES[severity].means()}</span>
+              {const { word, means } = $derived(SEVERITIES[kind === 'slow' ? kind : severity])}
+              <b class={{ 'fault-text': severity === 'unsafe' }}>{word()}</b>
+              <span>{means()}</span>
             {/if}
             {#if isBlamed}<b class="fault-text">{m.verdict_blamed()}</b>{/if}
           </p>

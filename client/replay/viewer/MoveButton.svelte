@@ -41,8 +41,9 @@
   });
   /** Icons for what the move decided, or that it broke a rule. The caption explains them. */
   const signs = $derived(line.stops.filter(({ icon, seq }) => icon !== undefined && (!veiled || seq <= head.seq)));
+  const blameWords = $derived(game.account?.failure?.kind === 'split' ? m.move_blamed : m.move_misled);
   const isBlamed = $derived(
-    !veiled && track.log === null && game.account?.blame.some(({ seq }) => seq >= line.first && seq <= line.last),
+    !veiled && track.log === null && game.causes.some(({ seq }) => seq >= line.first && seq <= line.last),
   );
 </script>
 
@@ -57,7 +58,7 @@
   {#if seat !== null}<Badge {seat} size="1.25rem" />{/if}
   <span class="words breaks">
     {#if brief === null}
-      {sentence}{#if isBlamed}<b class="warn">{m.move_blamed()}</b>{/if}
+      {sentence}{#if isBlamed}<b class="warn">{blameWords()}</b>{/if}
     {:else}
       <span aria-hidden="true">{brief}</span><span class="hidden">{sentence}</span>
     {/if}

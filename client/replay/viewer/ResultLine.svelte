@@ -22,7 +22,7 @@
   const isBroken = $derived(summary?.upset === 'broken' && (side === null || !game.isOpen));
 
   /** The move that broke the game as played, to which its result leads. */
-  const blamed = $derived(game.account?.blame[0]?.seq);
+  const blamed = $derived(game.causes[0]?.seq);
 
   /** What else differs in a side line, apart from the one thing in its question. */
   const caveat = $derived.by(() => {

@@ -1,9 +1,10 @@
 /** A finished game, prepared for replay: its account, and its events and turning points from each viewpoint. */
 import type { PlayerHeader, Setting } from '#shared/engine/game/header.ts';
-import { writeRecord } from '#shared/engine/game/record.ts';
+import { writeRecord, type SessionRecord } from '#shared/engine/game/record.ts';
 import { isProposer } from '#shared/engine/game/seats.ts';
 import type { Verdict, Violation } from '#shared/engine/game/verdict.ts';
 import type { Account } from '#shared/engine/replay/account.ts';
+import { inGameOrder, wrongMoveAt, type Mistake } from '#shared/engine/replay/diagnosis.ts';
 import { perspectiveOf, type Perspective } from '#shared/engine/replay/perspective.ts';
 import { recordOfLine, sideLineOf, type SideLine } from '#shared/engine/replay/side-line.ts';
 import { m } from '#messages';
@@ -74,6 +75,10 @@ export class ReplayedGame<S extends Session = Session> {
     const { session, verdict } = this;
     this.#account ??= verdict && this.part.account(verdict, session.kind === 'record' ? session.index : null);
     return this.#account;
+  }
+
+  get causes(): readonly Mistake[] {
+    return this.account?.failure?.causes ?? [];
   }
 
   /** A player's own log has only one viewpoint, whichever is asked for. */
@@ -150,9 +155,9 @@ export class ReplayedGame<S extends Session = Session> {
     return cast.isPlain?.(this.setting as PlayerHeader) === true;
   }
 
-  /** Where a replay opens: at the move that broke the game, or else at its end. */
+  /** Where a replay opens: at the first cause of the game's failure, or else at its end. */
   opening(as: Viewpoint): number {
-    return (as === 'all' ? this.account?.blame[0]?.seq : undefined) ?? this.track(as).seqs.at(-1) ?? 0;
+    return (as === 'all' ? this.causes[0]?.seq : undefined) ?? this.track(as).seqs.at(-1) ?? 0;
   }
 
   lines(as: Viewpoint): readonly MoveLine[] {
@@ -162,7 +167,7 @@ export class ReplayedGame<S extends Session = Session> {
   #linesAs(as: Viewpoint): readonly MoveLine[] {
     const track = this.track(as);
     const stops = this.stops(as);
-    const rain = track.log === null ? (this.account?.blame.filter(({ world }) => world) ?? []) : [];
+    const rain = track.log === null ? this.causes.filter(({ world }) => world) : [];
     const lines = moveLinesOf(track, stops, [...this.#mistakes(track), ...rain]);
     if (this.side?.line.corrects) noteChanges(lines, this.side.played.lines(as));
     return lines;
@@ -195,18 +200,24 @@ export class ReplayedGame<S extends Session = Session> {
     return phases.filter(({ seq, look }) => seq < broken || look === 'broken');
   }
 
-  /** The game with a mistake corrected. Moves that share the blame are corrected together, since fewer wouldn't repair it. */
-  correctionOf(mistake: number): SideLine | null {
+  /** The corrected game, in which the move at `seq` is right too. Null if there is none, or if that move broke no rule. */
+  correctionOf(seq: number): SideLine | null {
     const session: Session = this.session;
     const { part, account } = this;
-    if (session.kind !== 'record' || part.correct === undefined || account === null) return null;
-    const blamed = account.blame.map(({ seq }) => seq);
-    const lines = this.lines('all');
-    const own = lines[lineIndexAt(lines, mistake)]?.events.map(({ seq }) => seq) ?? [];
-    const corrects = own.some((seq) => blamed.includes(seq)) ? blamed : [mistake];
-    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- An argument, which never changes.
-    const record = part.correct(session.record, new Set([...corrects, ...own]), account);
-    return { ...sideLineOf(session.record, record.events), corrects };
+    const asked = account && wrongMoveAt(account, seq);
+    if (session.kind !== 'record' || !asked) return null;
+    const game = part.correct?.(session.record, account, asked);
+    return game ? lineWithout(session.record, game.record, [...game.corrected, ...game.others]) : null;
+  }
+
+  /** Answers “What if?” about a wrong move. One that caused nothing is corrected alone, to show that it made no difference. */
+  repairOf(seq: number): SideLine | null {
+    const session: Session = this.session;
+    const { part, account } = this;
+    const move = account && wrongMoveAt(account, seq);
+    if (session.kind !== 'record' || !move || part.repair === undefined) return null;
+    if (this.causes.includes(move)) return this.correctionOf(seq);
+    return lineWithout(session.record, part.repair(session.record, [move]), [move]);
   }
 
   /** Builds the game for a side line by writing its record and reading it back. Null if that record is invalid. */
@@ -248,6 +259,10 @@ export class ReplayedGame<S extends Session = Session> {
     }
     this.failed = this.verdict === null;
   }
+}
+
+function lineWithout(played: SessionRecord, { events }: SessionRecord, moves: readonly Mistake[]): SideLine {
+  return { ...sideLineOf(played, events), corrects: inGameOrder(moves).map(({ seq }) => seq) };
 }
 
 /** Gives each seat the name of the player who had it at that moment. */

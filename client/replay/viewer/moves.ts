@@ -3,7 +3,7 @@ import { binarySearch } from '#shared/engine/diagram/binary-search.ts';
 import { letterSentBy, seatChangedBy, type GameEvent } from '#shared/engine/game/events.ts';
 import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
 import type { Violation } from '#shared/engine/game/verdict.ts';
-import type { Mistake } from '#shared/engine/replay/account.ts';
+import type { Mistake } from '#shared/engine/replay/diagnosis.ts';
 import { arriveTogether, isAct, isSameAct } from '#shared/engine/replay/steps.ts';
 import { m } from '#messages';
 import type { NamedCast } from '../../ui/words/named-cast.ts';

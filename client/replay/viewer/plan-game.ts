@@ -30,9 +30,9 @@ export function replayPartForGame(protocol: ReplayProtocol, header: Named): Repl
     account: (verdict, index) => ({
       ...part.account(verdict, index),
       mistakes: [],
+      slowMoves: [],
       safeMoves: [],
-      blame: [],
-      alsoBlamed: [],
+      failure: null,
     }),
     summary(account, reader) {
       const summary = part.summary(account, reader);

@@ -1,6 +1,7 @@
 import { letterSentBy, seatChangedBy, type GameEvent } from '#shared/engine/game/events.ts';
 import type { Letter } from '#shared/engine/game/message-log.ts';
 import type { RecordEvent } from '#shared/engine/game/record.ts';
+import { wrongMoveAt } from '#shared/engine/replay/diagnosis.ts';
 import { m } from '#messages';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { listed } from '../../ui/words/text.ts';
@@ -40,7 +41,8 @@ export function sideLineQuestion({ played, line }: SideLineOfGame, cast: NamedCa
     sent && 're' in sent && (events as readonly GameEvent[]).some((one) => said(letterSentBy(one)) === said(sent));
   const asked = sent && !isPlayed && played.part.moveQuestion?.(sent, cast.label(sent.from));
   if (line.corrects) {
-    const faults = played.verdict?.violations.filter(({ seq }) => line.corrects?.includes(seq)) ?? [];
+    const { account } = played;
+    const faults = line.corrects.flatMap((seq) => (account && wrongMoveAt(account, seq)) ?? []);
     const who = [...new Set(faults.filter(({ world }) => !world).map(({ by }) => cast.label(by)))];
     if (who.length === 0) return m.had_dry();
     const isOneMove =

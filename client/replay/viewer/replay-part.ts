@@ -5,6 +5,7 @@ import type { PlayerEvent } from '#shared/engine/game/redact.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { Verdict, Violation } from '#shared/engine/game/verdict.ts';
 import { defaultAccount, type Account, type MoveRef } from '#shared/engine/replay/account.ts';
+import type { CorrectedGame, Mistake } from '#shared/engine/replay/diagnosis.ts';
 import type { Perspective, PlayerLog } from '#shared/engine/replay/perspective.ts';
 import { indexRecord, type SessionIndex } from '#shared/engine/replay/session-index.ts';
 import type { Reader, GameSummary } from './summary.ts';
@@ -120,8 +121,10 @@ export interface ReplayPart {
   ): string;
   /** Asks what would have happened if a player had sent this letter. */
   moveQuestion?(letter: Letter, who: string): string;
-  /** The game as it would have gone with these moves corrected. Events keep their seqs. */
-  correct?(record: SessionRecord, seqs: ReadonlySet<number>, account: Account): SessionRecord;
+  /** The game played to its end with only these moves corrected, whatever then comes of it. */
+  repair?(record: SessionRecord, moves: readonly Mistake[]): SessionRecord;
+  /** The game's one corrected version, in which the move that is `asked` about is corrected too. */
+  correct?(record: SessionRecord, account: Account, asked?: Mistake): CorrectedGame | null;
   /** Explains how a side line's result compares with the game as played. If it returns null, the line's story is used. */
   contrast?(index: SessionIndex, verdict: Verdict, played: Verdict, cast: NamedCast): readonly string[] | null;
 

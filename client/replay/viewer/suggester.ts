@@ -1,8 +1,7 @@
 /** Answers "What if?" by playing a game out, and finds the questions that are worth asking. */
 import type { GameEvent } from '#shared/engine/game/events.ts';
 import type { RecordEvent, SessionRecord } from '#shared/engine/game/record.ts';
-import { blamedMovesIn } from '#shared/engine/replay/account.ts';
-import { recordOfLine, sharedBy, sideLineOf, type Action, type SideLine } from '#shared/engine/replay/side-line.ts';
+import { sharedBy, sideLineOf, type Action, type SideLine } from '#shared/engine/replay/side-line.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { ReplayedGame } from './game.svelte.ts';
@@ -82,11 +81,10 @@ export class WhatIfSuggester {
    * the result. With `veiled`, that order would reveal later events, so it yields the latest moves' questions instead.
    */
   async *#candidates(move: number, veiled: boolean): AsyncGenerator<SideLine | null> {
-    const { account } = this.#played;
     const lines = this.#played.lines('all');
-    const fault = lines[move]?.fault ?? (veiled || account === null ? undefined : blamedMovesIn(account)[0]);
+    const fault = lines[move]?.fault ?? (veiled ? undefined : this.#played.causes[0]);
+    yield fault ? this.#played.repairOf(fault.seq) : null;
     const analyser = await this.#analyser?.load().catch(() => undefined);
-    yield fault ? this.#correction(fault.seq, analyser) : null;
     if (analyser === undefined) return;
     // Turning points are the likeliest to matter.
     const distance = (i: number): number => Math.abs(i - move) / (!veiled && lines[i]?.stops.length ? 4 : 1);
@@ -104,13 +102,6 @@ export class WhatIfSuggester {
       }
     }
     yield* spare.sort((a, b) => Number(b.matters) - Number(a.matters)).map(({ line }) => line);
-  }
-
-  /** A battle ends as soon as the armies disagree, so the corrected game may still have to be played to its end. */
-  #correction(mistake: number, analyser: WhatIfEngine | undefined): SideLine | null {
-    const line = this.#played.correctionOf(mistake);
-    const events = line && analyser?.playOn(recordOfLine(this.#record, line), Infinity, { type: 'finish' });
-    return Array.isArray(events) ? { ...line, ...sideLineOf(this.#record, events) } : line;
   }
 
   #try(move: MoveLine, analyser: WhatIfEngine): readonly Trial[] {

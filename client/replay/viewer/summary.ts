@@ -42,7 +42,7 @@ export interface VerdictFact {
 
 /** The moves in which one player departed from one rule in the same way. */
 export interface RuleCharge {
-  readonly kind: 'mistake' | 'safe' | 'rain';
+  readonly kind: 'mistake' | 'slow' | 'safe' | 'rain';
   readonly words: string;
   readonly who: string;
   readonly isOwn: boolean;
@@ -52,7 +52,7 @@ export interface RuleCharge {
   readonly seqs: readonly number[];
   /** The other rules that these moves led to breaking. */
   readonly sequels: readonly RuleId[];
-  /** Correcting one of these moves is needed to repair the game. */
+  /** These moves are causes of the game's failure. */
   readonly isBlamed: boolean;
 }
 

@@ -2,7 +2,8 @@
 import type { Letter } from '#shared/engine/game/message-log.ts';
 import { armyOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { Violation } from '#shared/engine/game/verdict.ts';
-import { blamedMovesIn, seatingAt, type Account, type Mistake, type MoveRef } from '#shared/engine/replay/account.ts';
+import { seatingAt, type Account, type MoveRef } from '#shared/engine/replay/account.ts';
+import { causesIn, type Mistake } from '#shared/engine/replay/diagnosis.ts';
 import type { FailedLetter } from '#shared/engine/replay/letter-trails.ts';
 import { m } from '#messages';
 import { ruleWords } from '../../ui/words/by-id.ts';
@@ -91,7 +92,7 @@ export function summaryPhrases<L extends Letter>(account: Account, reader: Reade
     violations: readonly V[],
     say: (violation: V) => string,
   ): readonly RuleCharge[] {
-    const blamed = new Set(blamedMovesIn(account).map(({ seq }) => seq));
+    const blamed = new Set(causesIn(account).map(({ seq }) => seq));
     const groups = new Map<string, { readonly words: string; readonly first: V; readonly all: V[] }>();
     for (const first of violations) {
       const words = cast.sentence(say(first));
@@ -123,10 +124,10 @@ export function summaryPhrases<L extends Letter>(account: Account, reader: Reade
     misses: { readonly agreed: readonly [label: string, miss: string]; readonly together: string },
     say: (mistake: M) => string = broke,
   ): Pick<GameSummary, 'stars' | 'charges' | 'catches'> {
-    const { stars, mistakes, safeMoves, rain, won, catches } = account;
+    const { stars, mistakes, slowMoves, safeMoves, rain, won, catches } = account;
     const wrong = chargesOf('mistake', mistakes as readonly M[], say);
     const named = [...new Set(wrong.map(({ words }) => words))];
-    const isLucky = won && mistakes.some(({ severity }) => severity === 'unsafe');
+    const isLucky = won && account.failure === null && mistakes.some(({ severity }) => severity === 'unsafe');
     const unclean = [
       m.dawn_sentence({ words: m.verdict_mistakes({ count: mistakes.length }) }),
       ...named.slice(0, NAMED_MISTAKES),
@@ -140,7 +141,12 @@ export function summaryPhrases<L extends Letter>(account: Account, reader: Reade
       },
       charges: [
         ...wrong,
-        ...chargesOf('rain', rain, ({ root, by }) => (root ? rained(by) : m.verdict_forgot({ who: cast.label(by) }))),
+        ...chargesOf('slow', slowMoves as readonly M[], say),
+        ...chargesOf(
+          'rain',
+          rain.flatMap((one) => [{ ...one, sequels: [] }, ...one.sequels]),
+          ({ root, by }) => (root ? rained(by) : m.verdict_forgot({ who: cast.label(by) })),
+        ),
         ...chargesOf('safe', safeMoves, ({ by, seq }) => m.verdict_safe_move({ who: who(by, seq) })),
       ],
       catches: (catches as readonly L[]).map((letter) => m.dawn_quoted({ letter: label(letter) })),
@@ -163,19 +169,18 @@ export function summaryPhrases<L extends Letter>(account: Account, reader: Reade
       }));
   }
 
-  /** Says which moves broke safety. `one` describes a single blamed mistake. */
-  function blame(one: (mistake: Violation) => readonly string[]): readonly string[] {
-    const excuse = ({ by }: Violation): string =>
-      by === seat ? m.reason_rain_own() : m.reason_rain({ who: cast.label(by) });
-    const [first, ...more] = account.blame;
-    if (first === undefined) return [];
-    if (more.length === 0) return first.world === true ? [excuse(first)] : one(first);
-    const each = account.blame.map((fault) => (fault.world === true ? rained(fault.by) : broke(fault)));
-    return [...new Set(each), m.dawn_blame_many({ count: account.blame.length })];
+  /** One sentence for a cause. `say` describes a mistake, and the rain is nobody's fault. */
+  function causeWords<M extends Mistake>(cause: M, say: (mistake: M) => string): string {
+    if (!cause.world) return say(cause);
+    return cause.by === seat ? m.reason_rain_own() : m.reason_rain({ who: cast.label(cause.by) });
+  }
+
+  function causes<M extends Mistake>(say: (mistake: M) => string): readonly string[] {
+    return [...new Set((causesIn(account) as readonly M[]).map((cause) => causeWords(cause, say)))];
   }
 
   const all = (moves: readonly MoveRef[]): string => listed(moves.map((move) => who(move.seat, move.seq)));
-  return { who, all, charged, broke, rained, captor, raided, hitch, hitchBeat, common, credits, blame };
+  return { who, all, charged, broke, rained, captor, raided, hitch, hitchBeat, common, credits, causeWords, causes };
 }
 
 export type SummaryPhrases<L extends Letter> = ReturnType<typeof summaryPhrases<L>>;

@@ -2,7 +2,8 @@
 import type { GameHeader } from '../game/header.ts';
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
-import { isMistake, type Stars, type Verdict, type Violation, type Winner } from '../game/verdict.ts';
+import type { Stars, Verdict, Winner } from '../game/verdict.ts';
+import { gradeMoves, type Diagnosis, type Mistake } from './diagnosis.ts';
 import type { Trail } from './letter-trails.ts';
 import { isInstance, type SessionIndex } from './session-index.ts';
 
@@ -16,38 +17,19 @@ export interface SeatChange extends MoveRef {
   readonly player: string | null;
 }
 
-/** One wrong move, however many rules it broke. */
-export interface Mistake<Rule extends string = string> extends Violation<Rule> {
-  /** The other rules that the move broke, and the later moves that only followed from it. */
-  readonly sequels: readonly Violation<Rule>[];
-}
-
-/** The judge's violations, sorted into three kinds. The verdict alone decides them. */
-export interface SortedViolations<Rule extends string = string> {
-  readonly mistakes: readonly Mistake<Rule>[];
-  /** Safe moves that differ from the textbook's. They are not mistakes. */
-  readonly safeMoves: readonly Violation<Rule>[];
-  /** The violations caused by the rain, which erases a notebook, and those that followed from it. */
-  readonly rain: readonly Violation<Rule>[];
-}
-
 /** A move that contributed to the victory. `type` is the protocol's name for it. */
 export interface Contribution extends MoveRef {
   readonly type: string;
 }
 
 /** Without the record, an account has no seatings, deeds or catches. Its outcome, stars and mistakes are the same. */
-export interface Account<Rule extends string = string> extends SortedViolations<Rule> {
+export interface Account<Rule extends string = string> extends Diagnosis<Mistake<Rule>> {
   readonly outcome: Verdict['outcome'];
   /** The armies succeeded, and so the red army lost. */
   readonly won: boolean;
   /** The side that scored. Only the room in which the game has just been played says so. */
   readonly winner?: Winner | undefined;
   readonly stars: Stars;
-  /** If safety broke, the smallest set of mistakes or erased notebooks whose correction repairs the game. */
-  readonly blame: readonly Violation<Rule>[];
-  /** If one move is blamed: the later mistakes of which any one, corrected alone, would repair the game just as well. */
-  readonly alsoBlamed?: readonly Violation<Rule>[];
   /** None unless the armies won. */
   readonly deeds: readonly Contribution[];
   readonly seatings: readonly SeatChange[];
@@ -56,35 +38,6 @@ export interface Account<Rule extends string = string> extends SortedViolations<
   readonly catches: readonly Letter[];
   /** The record says which letters a player caught, so any other loss was caused by the network. */
   readonly isCommanded: boolean;
-}
-
-/**
- * Sorts violations into mistakes, safe moves and the rain's effects. `originsOf` names the rules whose last breach by the
- * same seat may have caused a violation. A violation without such a cause counts as a separate mistake.
- */
-export function sortViolations<Rule extends string>(
-  violations: readonly Violation<Rule>[],
-  originsOf: (violation: Violation<Rule>) => readonly Rule[] = () => [],
-): SortedViolations<Rule> {
-  type Growing = Mistake<Rule> & { readonly sequels: Violation<Rule>[] };
-  const mistakes: Growing[] = [];
-  const byRule = new Map<string, Growing>();
-  const byMove = new Map<number, Growing>();
-  for (const violation of violations.filter(isMistake)) {
-    const { by, rule, seq } = violation;
-    const origins = originsOf(violation).flatMap((origin) => byRule.get(`${by} ${origin}`) ?? []);
-    const earlier = byMove.get(seq) ?? origins.sort((a, b) => b.seq - a.seq)[0];
-    const mistake = earlier ?? { ...violation, sequels: [] };
-    if (earlier === undefined) mistakes.push(mistake);
-    else earlier.sequels.push(violation);
-    byRule.set(`${by} ${rule}`, mistake);
-    byMove.set(seq, mistake);
-  }
-  return {
-    mistakes,
-    safeMoves: violations.filter(({ seq, world }) => world !== true && !byMove.has(seq)),
-    rain: violations.filter(({ world }) => world === true),
-  };
 }
 
 /** Who took part, as far as the record says. */
@@ -120,9 +73,9 @@ export function defaultAccount({ outcome, violations }: Verdict, stars: Stars, i
     outcome,
     won: stars.agreed,
     stars,
-    blame: [],
+    failure: null,
     deeds: [],
-    ...sortViolations(violations),
+    ...gradeMoves(violations),
     ...partiesIn(index, []),
   };
 }
@@ -148,6 +101,3 @@ export function turningPoints<P extends { readonly seq: number; readonly result?
     .slice(0, count)
     .sort((a, b) => placeOf(a) - placeOf(b));
 }
-
-/** The moves without which safety would have held. */
-export const blamedMovesIn = ({ blame, alsoBlamed = [] }: Account): readonly Violation[] => [...blame, ...alsoBlamed];

@@ -1,13 +1,7 @@
 /** The account of a game of two-phase commit: who decided what, why, and whose letters mattered. */
 import { acceptorsOf, isAcceptor, type Seat } from '../../engine/game/seats.ts';
-import {
-  sortViolations,
-  partiesIn,
-  turningPoints,
-  type Account as AnyAccount,
-  type SortedViolations,
-  type MoveRef,
-} from '../../engine/replay/account.ts';
+import { partiesIn, turningPoints, type Account as AnyAccount, type MoveRef } from '../../engine/replay/account.ts';
+import { faultsIn, gradeMoves, type GradedMoves, type Mistake } from '../../engine/replay/diagnosis.ts';
 import {
   arrivedBy,
   exchangeFailure,
@@ -20,7 +14,7 @@ import {
   type Trail,
 } from '../../engine/replay/letter-trails.ts';
 import type { SessionIndex } from '../../engine/replay/session-index.ts';
-import { blameFor, suspectsIn } from './blame.ts';
+import { blameFor } from './blame.ts';
 import type { ProtocolEvent } from './events.ts';
 import { starsOf, type Verdict } from './judge.ts';
 import type { Decision, Letter, LetterKind } from './letters.ts';
@@ -46,7 +40,6 @@ export interface Deed extends MoveRef {
 
 export interface Account extends AnyAccount<RuleId>, Pick<Verdict, 'decided' | 'inDoubt' | 'broken'> {
   readonly outcome: Verdict['outcome'];
-  readonly blame: readonly Violation[];
   readonly points: readonly AccountPoint[];
   /** The no that reached the officer before the decision. */
   readonly veto: MoveRef | null;
@@ -63,7 +56,10 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const { outcome, decided, inDoubt, broken, violations } = verdict;
   const trails = index === null ? [] : trailsOf<Letter>(index);
   const stars = starsOf(verdict);
-  const faults = sortViolations(violations, ({ root }) => (root ? [] : SPOIL_NOTEBOOK));
+  const faults = gradeMoves(violations, {
+    spoils: ({ by, rule }) => (SPOIL_NOTEBOOK.includes(rule) ? [by] : []),
+    follows: ({ by, root }) => (root ? null : by),
+  });
   const blame = outcome === 'broken' ? blameIn(faults, index) : [];
   const decision = decided[OFFICER] ?? null;
   const votes = (kind: LetterKind) =>
@@ -89,7 +85,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const lastYes = said.at(-1);
   const sentAt = (seq: number) => trails.filter(({ sent }) => sent === seq);
   const decisive: readonly AccountPoint[] = [
-    ...(blame.length > 0 ? blame : (faults.mistakes.slice(0, 1) as readonly Violation[])).map((fault) =>
+    ...((blame.length > 0 ? blame : faults.mistakes.slice(0, 1)) as readonly Violation[]).map((fault) =>
       point({ type: 'fault', fault }, fault.seq, sentAt(fault.seq)),
     ),
     ...(decision ? [point({ type: 'decided', value: decision.value }, decision.seq, fromOfficer(decision.value))] : []),
@@ -122,7 +118,8 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     decided,
     inDoubt,
     broken,
-    blame,
+    failure:
+      outcome === 'broken' ? { kind: 'split', seq: broken.atomicity ?? broken.validity ?? 0, causes: blame } : null,
     hitches,
     ...faults,
     points: index === null ? [] : turningPoints(decisive, others),
@@ -133,11 +130,11 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
 }
 
 /** Without the record the game can't be played again, so only a sole suspect can be named. */
-function blameIn(faults: SortedViolations<RuleId>, index: SessionIndex | null): readonly Violation[] {
-  const suspects = suspectsIn(faults);
-  if (index === null) return suspects.length === 1 ? (suspects as readonly Violation[]) : [];
+function blameIn(faults: GradedMoves<Mistake<RuleId>>, index: SessionIndex | null): readonly Mistake<RuleId>[] {
+  const suspects = faultsIn(faults);
+  if (index === null) return suspects.length === 1 ? suspects : [];
   const events = index.events.filter(isProtocolEvent) as readonly ProtocolEvent[];
-  return blameFor(index.header, events, suspects) as readonly Violation[];
+  return blameFor(index.header, events, suspects);
 }
 
 function firstLoss(hitches: readonly FailedLetter<Letter>[]): readonly AccountPoint[] {

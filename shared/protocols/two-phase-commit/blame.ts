@@ -2,7 +2,7 @@
 import { isRain } from '../../engine/game/events.ts';
 import type { Setting } from '../../engine/game/header.ts';
 import { smallestSubset } from '../../engine/judge/smallest-subset.ts';
-import type { SortedViolations, Mistake } from '../../engine/replay/account.ts';
+import type { Mistake } from '../../engine/replay/diagnosis.ts';
 import { seatOfAct, type MoveEvent, type ProtocolEvent } from './events.ts';
 import type { Finding, RuleId } from './outline.ts';
 import { isPossible, isProtocolEvent } from './record.ts';
@@ -16,21 +16,8 @@ type Suspect = Mistake<RuleId>;
 /** The budget of events for all replays together. A class's games need far fewer. */
 const MAX_EVENTS = 200_000;
 
-/** The mistakes and the rains, in order. */
-export function suspectsIn({ mistakes, rain }: SortedViolations<RuleId>): readonly Suspect[] {
-  const rains = rain
-    .filter(({ root }) => root)
-    .map((one) => ({ ...one, sequels: rain.filter(({ by }) => by === one.by) }));
-  return [...mistakes, ...rains].sort((a, b) => a.seq - b.seq);
-}
-
-/** The whole record, with the faults at `seqs` corrected. */
-export function repairedGame(
-  { header, events }: SessionRecord,
-  seqs: ReadonlySet<number>,
-  faults: SortedViolations<RuleId>,
-): SessionRecord {
-  const named = suspectsIn(faults).filter(({ seq }) => seqs.has(seq));
+/** The whole record, with these faults corrected. */
+export function repairedGame({ header, events }: SessionRecord, named: readonly Suspect[]): SessionRecord {
   const repaired = replayWithRepairs(header, events.filter(isProtocolEvent), named).events;
   return { header, events: withCorrected(events, isProtocolEvent, repaired) };
 }

@@ -11,6 +11,8 @@ import type {
 } from '../../class/teaching-part.ts';
 import { isRain } from '../../engine/game/events.ts';
 import { acceptorsOf } from '../../engine/game/seats.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import { causesIn } from '../../engine/replay/diagnosis.ts';
 import { indexRecord } from '../../engine/replay/session-index.ts';
 import { seatOfAct, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
 import type { GameHeader } from './header.ts';
@@ -111,10 +113,10 @@ const discussing: DiscussionSource<PlayerCommand, GameEvent, GameHeader, Verdict
   },
   upsetIn(header, events, verdict) {
     if (verdict.outcome !== 'broken') return null;
-    const { blame } = accountOf(verdict, indexRecord(protocol, { header, events }, notation));
+    const causes = causesIn(accountOf(verdict, indexRecord(protocol, { header, events }, notation)));
     return {
       kind: 'split',
-      causes: blame.map(({ seq, by, rule, world }) => ({ seq, seat: by, rule: world ? null : rule })),
+      causes: causes.map(({ seq, by, rule, world }) => ({ seq, seat: by as Seat, rule: world ? null : rule })),
     };
   },
   pointsIn: (record, verdict) => accountOf(verdict, indexRecord(protocol, record, notation)).points,

@@ -10,6 +10,7 @@
  *    severity, and whether it is a root) was wrong with it in the record too. A consequence that would now be a root is
  *    therefore replaced: the spoiled notebook that explained it is gone. And since an officer's id is reported at its
  *    first letter only, silencing that letter makes the next one with the same number and value wrong, and so on.
+ *  - O1 to O4 count as one id, and so do G4 to G6.
  *  - Only what the tables of right answers and the officer's rules forbid is wrong: D2, D3 and D4 are allowed, so they
  *    never make an act fall. Claims, announcements and orders cast no vote; they are left alone.
  *  - An act is impossible when its letter is not there or was not delivered, or when it repeats the value of an accept
@@ -83,7 +84,8 @@ function wrongs(settings: RuleSettings, history: History, event: ProtocolEvent):
 }
 
 function sameWrong(a: Violation, b: Violation): boolean {
-  return a.rule === b.rule && a.severity === b.severity && a.root === b.root;
+  const isSameKind = [/^O[1-4]$/, /^G[4-6]$/].some((kind) => kind.test(a.rule) && kind.test(b.rule));
+  return (a.rule === b.rule || isSameKind) && a.severity === b.severity && a.root === b.root;
 }
 
 function replayed(

@@ -2,6 +2,7 @@
 import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { judge } from '#shared/engine/judge/judge.ts';
+import { causesIn, seqsOf } from '#shared/engine/replay/diagnosis.ts';
 import { seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
 import type { NightView, RoomView } from '#shared/wire/room-view.ts';
 import { library } from '#client/replay/library/library.ts';
@@ -59,9 +60,7 @@ export async function nightConductIn(protocols: ReplayProtocols, body: StoredBod
 
   function conduct(seat: Seat): PlayerConduct {
     const own = account.mistakes.filter(({ by, seq }) => by === seat && isByHand({ seat, seq }));
-    const isBlamed = own
-      .flatMap((one) => [one, ...one.sequels])
-      .some(({ seq }) => account.blame.some((one) => one.seq === seq));
+    const isBlamed = account.outcome === 'broken' && causesIn(account).some(({ seq }) => seqsOf(own).has(seq));
     const isLucky = account.outcome !== 'broken' && own.some(({ severity }) => severity === 'unsafe');
     return {
       deeds: account.deeds.filter((deed) => deed.seat === seat && isByHand(deed)).map(({ type }) => type),

@@ -33,7 +33,6 @@
     type DawnCaption,
   } from './dawn-words.ts';
   import DawnBoard from './DawnBoard.svelte';
-  import { mistakeWords } from './point-words.ts';
   import { revealTimelineOf } from './reveal.ts';
   import { summaryOf } from './summary.ts';
   import TrickBoard from './TrickBoard.svelte';
@@ -83,9 +82,7 @@
   /** Finding the reader's move is a search, so it waits until it is needed. */
   const part = $derived(
     isRevealed
-      ? untrack(() =>
-          playerDebriefOf(game, account, dawn.culprits, { seat, isOwn, experience: experienceIn(index.header.id) }),
-        )
+      ? untrack(() => playerDebriefOf(game, account, { seat, isOwn, experience: experienceIn(index.header.id) }))
       : null,
   );
   $effect(() => {
@@ -104,21 +101,10 @@
   const captions = $derived(dawnCaptionsOf(dawn, telling));
   /** The steps of the explanation. It doesn't begin with the sentence that is on screen already. */
   const beats = $derived<readonly DawnCaption[]>([
-    ...captions.filter((caption, i) => i > 0 || !takeaway.includes(caption.words)),
+    ...captions.filter((caption, i) => i > 0 || caption.table || !takeaway.includes(caption.words)),
     ...(moral ? [{ stage: 'orders', words: moral } as const] : []),
   ]);
   const beat = $derived(step === null ? undefined : beats[step]);
-  /**
-   * The steps that compare two chosen times point at the round of the mistake, with which the captions begin. A phone may fold
-   * that row away otherwise, whereas the first chosen round is always shown.
-   */
-  const pointed = $derived.by(() => {
-    if (beat === undefined) return null;
-    const hasClash = dawn.table.some((row) => row.verdict === 'clash');
-    const tellsMistake = account.mistakes.some((one) => mistakeWords(one, telling) === beat.words);
-    const comparesTimes = hasClash && beat.stage === 'moves' && !tellsMistake;
-    return (comparesTimes ? captions[0]?.n : undefined) ?? beat.n ?? null;
-  });
 
   const whatIf = $derived(isAsked ? (part?.whatIf ?? null) : null);
   const other = $derived.by(() => {
@@ -190,7 +176,8 @@
           {reader}
           battle={isRevealed && beat === undefined ? battle : null}
           stage={beat?.stage ?? 'orders'}
-          {pointed}
+          pointed={beat?.n ?? null}
+          picture={beat?.table}
           predictions={other === null ? predictions : []}
           {turning}
         />

@@ -6,7 +6,7 @@
   import { dawnSummaryOf } from '#shared/protocols/paxos/account/dawn.ts';
   import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
   import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
-  import { hasLinkCell, type Round } from '#shared/protocols/paxos/table/table.ts';
+  import { hasLinkCell, type Round, type Table } from '#shared/protocols/paxos/table/table.ts';
   import { wholeGameTable } from '#shared/protocols/paxos/account/whole-table.ts';
   import type { BattleDawnProps, DawnBoardProps } from '#client/game/room/protocol-parts.ts';
   import { m } from '#messages';
@@ -26,6 +26,8 @@
     stage?: RevealStage;
     /** The number of the round that the line explains, once the reveal is over. */
     pointed?: number | null;
+    /** Takes the place of the whole table, during a proof. */
+    picture?: Table | undefined;
     predictions?: BattleDawnProps['predictions'];
     /** During the reveal: how many rows are shown, the round that is being described, and all the rounds that will be. */
     turning?: { readonly turned: number; readonly pointed: number | null; readonly told: readonly Round[] } | undefined;
@@ -39,6 +41,7 @@
     battle,
     stage = 'orders',
     pointed = null,
+    picture,
     predictions = [],
     turning,
   }: Props = $props();
@@ -56,6 +59,7 @@
   const isOver = $derived(until >= (index.seqs.at(-1) ?? 0));
   const isTurning = $derived((turning?.turned ?? Infinity) < dawn.table.length);
   const rows = $derived.by(() => {
+    if (picture !== undefined) return picture;
     if (stage === 'strike' || stage === 'choice') return dawn.struck;
     // Hide the outline of the general who links two rounds until the reveal's `link` scene.
     if (turning !== undefined && turning.turned < Infinity)
@@ -72,6 +76,7 @@
   const telling = $derived(dawnNarrationFor(account, reader));
   /** The rounds that dawn's sentence may mention. The others can be folded to make room for the armies. */
   const named = $derived.by(() => {
+    if (picture !== undefined) return picture.map(({ n }) => n);
     if (turning !== undefined)
       return [dawn.strike, ...turning.told, ...dawn.table.filter(hasLinkCell)].map((round) => round?.n);
     if (dawn.sorties.length > 0)

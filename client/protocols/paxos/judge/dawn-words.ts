@@ -1,5 +1,6 @@
 /** Puts a battle's dawn into words. Each call reads the current language, so callers redraw. */
 import { armyOf } from '#shared/engine/game/seats.ts';
+import { causesIn } from '#shared/engine/replay/diagnosis.ts';
 import type { Account } from '#shared/protocols/paxos/account/account.ts';
 import type { DawnSummary, ArmyKnowledge, ArmyOrderSource } from '#shared/protocols/paxos/account/dawn.ts';
 import type { Feat } from '#shared/protocols/paxos/account/feats.ts';
@@ -7,16 +8,19 @@ import type { Mistake } from '#shared/protocols/paxos/account/mistakes.ts';
 import type { KeyMove } from '#shared/protocols/paxos/account/own-move.ts';
 import type { CommanderMove } from '#shared/protocols/paxos/account/strike.ts';
 import type { PlayerDebrief, AlternativeGame } from '#shared/protocols/paxos/account/what-if.ts';
-import { hasLinkCell } from '#shared/protocols/paxos/table/table.ts';
+import { withOutline, type Witness } from '#shared/protocols/paxos/account/witness.ts';
+import type { Table } from '#shared/protocols/paxos/table/table.ts';
 import { m } from '#messages';
 import type { Reader, GameSummary } from '#client/replay/viewer/summary.ts';
 import { attackWaves, type DawnBattle } from '#client/ui/board/battle.ts';
 import { messageFor, ruleWords } from '#client/ui/words/by-id.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
+import { armiesWords } from '../words/armies.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
-import { mistakeWords, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
+import { mistakeWords } from './mistake-words.ts';
+import { turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
+import { proofStepWords } from './proof-words.ts';
 import type { RevealShot } from './reveal.ts';
-import { armiesWords } from './summary.ts';
 
 /** How much the board shows. Each stage adds to the one before: the trick, the choice, the marks on moves, and the armies' orders. */
 export type RevealStage = 'strike' | 'choice' | 'moves' | 'orders';
@@ -26,6 +30,8 @@ export interface DawnCaption {
   readonly words: string;
   /** The number of the round that it is about, which the table then points at. */
   readonly n?: number | undefined;
+  /** In a proof, the picture that takes the place of the whole table. */
+  readonly table?: Table;
 }
 
 /** Dawn speaks to one reader, who is “you” even if they have a name. */
@@ -45,7 +51,7 @@ export function revealShotWords(
 ): string {
   if (shot.type === 'trick') return strikeWords(dawn, telling);
   if (shot.type === 'known') return knowledgeWords(dawn.knowledge ?? [], telling);
-  if (shot.type === 'link') return overlapWords(dawn, telling) || savingWords(dawn, telling);
+  if (shot.type === 'link') return causeWords(null, telling) || savingWords(dawn, telling);
   if (shot.type === 'charge') return battle === null ? '' : chargeWords(battle, shot, telling);
   if (shot.type === 'row' && shot.told >= 0) return rowWords(dawn, shot.told, telling);
   if (dawn.sorties.length > 0) return m.reveal_sorties({ red: telling.captor });
@@ -105,59 +111,58 @@ function knowledgeWords(armies: readonly ArmyKnowledge[], { all, cast }: Narrati
 /** The most mistakes that dawn describes. The replay has the rest. */
 const TOLD_MISTAKES = 3;
 
-/** The steps of “Why?”. After a mistake they begin with it, and otherwise they follow the game. */
+/** The steps of “Why?”: the proof if somebody caused a failure, and otherwise the course of the game. */
 export function dawnCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnCaption[] {
+  const { witness } = dawn;
+  const steps = witness ? proofCaptionsOf(witness, dawn, telling) : courseCaptionsOf(dawn, telling);
+  return steps.filter(({ words }) => words !== '');
+}
+
+function proofCaptionsOf({ steps, table }: Witness, dawn: DawnSummary, telling: Narration): readonly DawnCaption[] {
+  return steps.flatMap((step): DawnCaption | readonly DawnCaption[] => {
+    const words = proofStepWords(step, telling);
+    const picture = { n: step.n, table: withOutline(table, step) };
+    if (step.type !== 'attack') return { stage: 'moves', words, ...picture };
+    const { kind, value } = step.failure;
+    const misled = dawn.armies.filter((army) => army.value === value);
+    return [
+      ...(kind === 'alone' ? stallCaptionsOf(telling) : []),
+      { stage: 'orders', words: sentences([newsWords(misled, telling), telling.cast.sentence(words)]), ...picture },
+    ];
+  });
+}
+
+function courseCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnCaption[] {
   const { account } = telling;
-  const faults = faultCaptionsOf(dawn, telling);
-  const choice = { words: choiceWords(dawn, telling), n: account.chosen[0]?.n };
-  const strikes: readonly DawnCaption[] = [
-    // Next to a mistake that decided the battle, the trick would read as a second cause.
-    { stage: 'strike', words: dawn.culprits.length > 0 ? '' : strikeWords(dawn, telling), n: dawn.strike?.n },
-    ...dawn.sorties.map((one): DawnCaption => {
-      const n = 'letter' in one && 'n' in one.letter ? one.letter.n : undefined;
-      return { stage: 'strike', words: sortieWords(one, telling), n };
-    }),
+  const { won, chosen, mistakes, slowMoves } = account;
+  const stalls = won ? [] : stallCaptionsOf(telling);
+  const sorties = dawn.sorties.map((one): DawnCaption => {
+    const n = 'letter' in one && 'n' in one.letter ? one.letter.n : undefined;
+    return { stage: 'strike', words: sortieWords(one, telling), n };
+  });
+  const harmless = mistakes.slice(0, TOLD_MISTAKES).map((one): DawnCaption => {
+    const words = sentences([mistakeWords(one, telling), m.dawn_harmless()]);
+    return { stage: 'moves', words, n: one.letter && 'n' in one.letter ? one.letter.n : one.claim?.pair.n };
+  });
+  const guessers = dawn.armies.filter(({ source }) => source === 'guess');
+  const guesses = guessers.length > 0 && telling.cast.sentence(m.dawn_army_guessed({ armies: armiesWords(guessers) }));
+  const isBlameless = !won && account.isStopped !== true && mistakes.length + slowMoves.length === 0;
+  return [
+    { stage: 'strike', words: strikeWords(dawn, telling), n: dawn.strike?.n },
+    ...sorties,
+    { stage: 'choice', words: choiceWords(dawn, telling), n: chosen[0]?.n },
+    ...(stalls.length > 0
+      ? stalls
+      : [{ stage: 'moves', words: savingWords(dawn, telling), n: dawn.carry?.into } as const]),
+    ...harmless.filter((one) => harmless.find(({ words }) => words === one.words) === one),
+    { stage: 'orders', words: won && isSequel(dawn) ? '' : sentences([newsWords(dawn.armies, telling), guesses]) },
+    { stage: 'orders', words: isBlameless ? m.dawn_nobody_erred() : '' },
   ];
-  const course: readonly DawnCaption[] =
-    faults.length > 0
-      ? [...faults, { stage: 'moves', ...choice }, { stage: 'moves', words: overlapWords(dawn, telling) }, ...strikes]
-      : [...strikes, { stage: 'choice', ...choice }, ...correctPlayCaptionsOf(dawn, telling)];
-  const beats: readonly DawnCaption[] = [
-    ...course,
-    { stage: 'orders', words: account.won && isSequel(dawn) ? '' : ordersWords(dawn, telling) },
-    { stage: 'orders', words: redScoreWords(account) },
-  ];
-  return beats.filter(({ words }) => words !== '');
 }
 
-function faultCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnCaption[] {
-  const { account, rained } = telling;
-  const rain = account.blame.flatMap(({ world, by }): DawnCaption | [] =>
-    world ? { stage: 'moves', words: rained(by) } : [],
-  );
-  const mistakes = dawn.culprits.length + rain.length > 0 ? dawn.culprits : account.mistakes;
-  const all = [
-    ...rain,
-    ...mistakes.map((one): DawnCaption => ({
-      stage: 'moves',
-      words: mistakeWords(one, telling),
-      n: roundOf(one, dawn),
-    })),
-  ];
-  return all.filter((one) => all.find(({ words }) => words === one.words) === one).slice(0, TOLD_MISTAKES);
-}
-
-/** A claim, an announcement or an order names no round, so it goes with the row that is marked for it. */
-function roundOf({ letter, by, rule }: Mistake, { table }: DawnSummary): number | undefined {
-  if (letter !== undefined && 'n' in letter) return letter.n;
-  return table.find(({ officer, broke }) => officer === by && broke === rule)?.n;
-}
-
-/** Correct players can fall short of a chosen time too, when letters are lost or time runs out. */
-function correctPlayCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnCaption[] {
-  const { won, outcome, cause } = telling.account;
-  const stalls = won || outcome !== 'consensus' ? [] : cause.filter(({ type }) => type === 'stall');
-  if (stalls.length === 0) return [{ stage: 'moves', words: savingWords(dawn, telling), n: dawn.carry?.into }];
+/** Correct players can fall short too, when letters are lost or time runs out. */
+function stallCaptionsOf(telling: Narration): readonly DawnCaption[] {
+  const stalls = telling.account.cause.filter(({ type }) => type === 'stall');
   return stalls.slice(0, TOLD_MISTAKES).map((point) => ({ stage: 'moves', words: turningPointWords(point, telling) }));
 }
 
@@ -199,15 +204,14 @@ function choiceWords({ table, voters }: DawnSummary, { account, all }: Narration
   const row = table.find(({ n, value }) => n === first?.n && value === first.value);
   if (first === undefined || row === undefined) return m.chosen_none();
   const about = { who: all(voters[table.indexOf(row)] ?? []), pair: pairSign(first) };
-  const clash = account.chosen.find(({ value }) => value !== first.value);
-  if (clash !== undefined) return m.dawn_chosen_twice({ first: pairSign(first), second: pairSign(clash) });
   return row.provers?.length === 0 ? m.dawn_chosen_unseen(about) : m.dawn_chosen(about);
 }
 
-/** What the outlined cells of a broken agreement mean. It names nobody, because that general may have played correctly. */
-function overlapWords({ table }: DawnSummary, { account }: Narration): string {
-  const value = table.find(hasLinkCell)?.value;
-  return account.outcome === 'broken' && value ? m.dawn_overlap({ value }) : '';
+/** The reader's `own` mistake if it is a cause, or else the first cause. Empty if there is none. */
+function causeWords(own: Mistake | null, telling: Narration): string {
+  const causes = causesIn(telling.account);
+  const cause = causes.find((one) => one === own) ?? causes[0];
+  return cause ? telling.causeWords(cause, (one) => mistakeWords(one, telling)) : '';
 }
 
 /** How the rounds came to one time. Empty if no other round had a part in it. */
@@ -223,7 +227,8 @@ function savingWords(dawn: DawnSummary, { account: { chosen }, who }: Narration)
   return (fate === 'chosen' ? carried : m.dawn_carried_unchosen)({ general, officer, ...from, into });
 }
 
-function ordersWords({ armies }: DawnSummary, { who, cast }: Narration): string {
+/** Who told these armies their times. */
+function newsWords(armies: DawnSummary['armies'], { who, cast }: Narration): string {
   const told = new Map<string, { teller: string; value: string; armies: DawnSummary['armies'] }>();
   for (const army of armies) {
     const { source, value } = army;
@@ -231,9 +236,7 @@ function ordersWords({ armies }: DawnSummary, { who, cast }: Narration): string 
     const key = `${source.seat} ${value}`;
     told.set(key, { teller: who(source.seat, source.seq), value, armies: [...(told.get(key)?.armies ?? []), army] });
   }
-  const guessers = armies.filter(({ source }) => source === 'guess');
   const all = [...told.values()].map((one) => m.dawn_told({ ...one, armies: armiesWords(one.armies) }));
-  if (guessers.length > 0) all.push(m.dawn_army_guessed({ armies: armiesWords(guessers) }));
   return sentences(all.slice(0, 2).map(cast.sentence));
 }
 
@@ -254,16 +257,10 @@ export function dawnTakeawayWords(
   summary: GameSummary,
   telling: Narration,
 ): string {
-  const { culprits, carry, unaware } = dawn;
+  const { carry, unaware } = dawn;
   const { account, who } = telling;
-  const [culprit] = [...culprits.filter((one) => one === part.mistake), ...culprits];
-  if (culprit !== undefined) {
-    // Armies that were misled by different players were each misled by one mistake.
-    const others = account.outcome === 'broken' && culprits.length > 1 && m.dawn_culprits({ count: culprits.length });
-    return sentences([mistakeWords(culprit, telling), dawn.isScripted ? m.dawn_as_scripted() : others]);
-  }
-  const [rain] = telling.blame(() => []);
-  if (rain !== undefined) return rain;
+  const cause = causeWords(part.mistake, telling);
+  if (cause !== '') return sentences([cause, dawn.isScripted && m.dawn_as_scripted()]);
   if (dawn.sorties.length > 0 && account.mistakes.length === 0 && !account.isStopped)
     return sortiesWords(dawn, telling);
   const value = account.chosen[0]?.value;
@@ -305,13 +302,23 @@ function moveWords({ kind, n, value, instead = '' }: KeyMove): readonly [done: s
 
 export function questionWords(whatIf: AlternativeGame): string {
   if (whatIf.type === 'tempted') return moveWords(whatIf.move)[1];
-  return whatIf.type === 'corrected' ? m.what_if_corrected() : m.what_if_unlucky();
+  if (whatIf.type === 'unlucky') return m.what_if_unlucky();
+  const { corrected, others } = whatIf;
+  return corrected.every(({ world }) => world)
+    ? m.had_dry()
+    : m.what_if_corrected({ count: corrected.length + others.length });
 }
 
 export function whatIfAnswerWords(whatIf: AlternativeGame): string {
   if (whatIf.type !== 'corrected') return m.what_if_alone(whatIf);
-  const { rule, severity } = whatIf.mistake;
-  return severity === 'belief' ? m.what_if_waited() : sentences([ruleWords(rule, 'right'), m.what_if_held()]);
+  const { corrected, others } = whatIf;
+  const [first] = corrected;
+  const isGuess = first?.severity === 'belief';
+  return sentences([
+    first !== undefined && !first.world && !isGuess && ruleWords(first.rule, 'right'),
+    isGuess ? m.what_if_waited() : m.what_if_held(),
+    others.length > 0 && m.what_if_others({ count: others.length }),
+  ]);
 }
 
 export const featWords = (feat: Feat): string => messageFor(`feat_${feat.type}`, feat);

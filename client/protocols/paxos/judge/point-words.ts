@@ -1,16 +1,15 @@
 /** One moment of a game of Paxos, in words. Each call reads the current language, so callers redraw. */
-import { quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { Account } from '#shared/protocols/paxos/account/account.ts';
-import type { StallReason } from '#shared/protocols/paxos/account/cause.ts';
-import type { Mistake } from '#shared/protocols/paxos/account/mistakes.ts';
+import type { StallReason } from '#shared/protocols/paxos/account/stalls.ts';
 import type { TurningPoint } from '#shared/protocols/paxos/account/points.ts';
 import type { Letter } from '#shared/protocols/paxos/letters.ts';
 import { m } from '#messages';
 import type { SummaryBeat, Reader } from '#client/replay/viewer/summary.ts';
 import { summaryPhrases, type SummaryPhrases } from '#client/replay/viewer/voice.ts';
 import type { NamedCast } from '#client/ui/words/named-cast.ts';
-import { listed, sentences } from '#client/ui/words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
+import { mistakeWords } from './mistake-words.ts';
 
 export interface Narration extends SummaryPhrases<Letter> {
   readonly account: Account;
@@ -82,8 +81,11 @@ export function captionOf(point: TurningPoint, telling: Narration): Pick<Summary
       return { words: mistakeWords(point.mistake, telling), seats: [point.mistake.by as Seat], tone: 'warning' };
     case 'rain':
       return { words: telling.rained(point.seat), seats: [point.seat], tone: 'warning' };
-    case 'forgot':
-      return { words: m.verdict_forgot({ who: who(point.seat, seq) }), seats: [point.seat], tone: 'warning' };
+    case 'sequel': {
+      const { slip } = point;
+      const words = slip.world ? m.verdict_forgot({ who: who(slip.by, seq) }) : mistakeWords(slip, telling);
+      return { words, seats: [slip.by as Seat], tone: 'warning' };
+    }
     case 'raid':
       return { words: telling.raided(point.seat, seq), seats: [point.seat], tone: 'warning' };
     case 'stall': {
@@ -116,8 +118,11 @@ function stallWords(stall: StallReason, { account, who, all, hitch, raided }: Na
       return account.fort === null ? m.dawn_unasked() : m.fort_unwritten();
     case 'duel':
       return m.dawn_duel({ who: all(stall.officers.map((seat) => ({ seat, seq }))), rounds: stall.rounds });
-    case 'refused':
-      return m.dawn_refused({ who: who(stall.letter.from, seq), officer: who(stall.letter.to, seq) });
+    case 'refused': {
+      const isNeedless = account.slowMoves.some((one) => one.seq === seq && one.rule === 'L1');
+      const about = { who: who(stall.letter.from, seq), officer: who(stall.letter.to, seq) };
+      return (isNeedless ? m.dawn_refused_needlessly : m.dawn_refused)(about);
+    }
     case 'too-few':
       return m.dawn_too_few({ who: who(stall.officer, seq) });
     case 'unproposed':
@@ -138,56 +143,5 @@ function stallWords(stall: StallReason, { account, who, all, hitch, raided }: Na
       return raided(stall.officer, seq);
     default:
       return hitch(stall);
-  }
-}
-
-function orderWords(
-  { pair, shown, numbers, isRefused }: NonNullable<Mistake['order']>,
-  who: string,
-  quorum: number,
-): string {
-  const { value } = pair;
-  const flaw =
-    numbers.length > 1
-      ? m.fort_order_mixed({ who, pairs: listed(numbers.map((n) => pairSign({ n, value }))) })
-      : m.fort_order_short({ who, pair: pairSign(pair), shown, quorum });
-  return isRefused ? sentences([flaw, m.fort_order_refused()]) : flaw;
-}
-
-/** The commonest mistakes are told as what happened. The others go by their rule's name. */
-export function mistakeWords(mistake: Mistake, { account, who, broke }: Narration): string {
-  const { rule, letter, value, hasCopy, ignored, reuse, switched, order } = mistake;
-  const by = who(mistake.by, mistake.seq);
-  if (order !== undefined) return orderWords(order, by, quorumOf(account.armies.length));
-  if (switched !== undefined) return m.dawn_slip_switched({ who: by, ...switched });
-  if (reuse !== undefined)
-    return m.dawn_slip_reused({
-      who: by,
-      n: reuse.n,
-      first: who(reuse.first.seat, reuse.first.seq),
-      owner: who(reuse.meantFor, mistake.seq),
-    });
-  if (rule === 'G4') return m.dawn_slip_hid({ who: by });
-  if (rule === 'G3' && letter?.kind === 'accepted') return m.dawn_slip_lower({ who: by, n: letter.n });
-  if (value === undefined) return broke(mistake);
-  const params = { who: by, value };
-  switch (rule) {
-    case 'O1':
-      return hasCopy ? m.dawn_slip_copy(params) : m.dawn_slip_early(params);
-    case 'O3':
-    case 'O4': {
-      if (ignored === undefined) return broke(mistake);
-      const told = { ...params, reported: pairSign(ignored.pair) };
-      return rule === 'O3' ? m.dawn_slip_own(told) : m.dawn_slip_older(told);
-    }
-    case 'O7':
-    case 'O8':
-      if (hasCopy) return m.dawn_slip_counted(params);
-      if (account.chosen.some((pair) => pair.value === value)) return m.dawn_slip_unproven(params);
-      return m.dawn_false_news(params);
-    case 'X1':
-      return m.dawn_slip_guess(params);
-    default:
-      return broke(mistake);
   }
 }

@@ -1,8 +1,7 @@
 /** Puts the account of a game of Paxos into words. Each call reads the current language, so callers redraw. */
 import { acceptorOf, proposerOf, type Acceptor } from '#shared/engine/game/seats.ts';
 import { isContested, modeOf } from '#shared/engine/game/mode.ts';
-import type { Violation } from '#shared/engine/game/verdict.ts';
-import type { Account, ArmyAttack } from '#shared/protocols/paxos/account/account.ts';
+import type { Account } from '#shared/protocols/paxos/account/account.ts';
 import type { Insight } from '#shared/protocols/paxos/account/insight.ts';
 import { seatingAt } from '#shared/engine/replay/account.ts';
 import type { DawnBattle } from '#client/ui/board/battle.ts';
@@ -11,8 +10,11 @@ import { headlineTone, type VerdictFact, type Reader, type GameSummary } from '#
 import { messageFor } from '#client/ui/words/by-id.ts';
 import type { NamedCast } from '#client/ui/words/named-cast.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
-import { generalsWords, pairSign } from '../words/letters.ts';
-import { captionOf, mistakeWords, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
+import { generalsWords } from '../words/letters.ts';
+import { armiesWords } from '../words/armies.ts';
+import { mistakeWords } from './mistake-words.ts';
+import { captionOf, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
+import { failureWords } from './proof-words.ts';
 import { fortPositionWords } from '../words/forts.ts';
 
 export function summaryOf(account: Account, reader: Reader): GameSummary {
@@ -53,7 +55,7 @@ export function summaryOf(account: Account, reader: Reader): GameSummary {
       ? plainCause(telling)
       : isStopped && ending !== 'broken'
         ? [m.dawn_sentence({ words: outcomeWords(account) })]
-        : causeWords(telling, isFought),
+        : [...failureWords(telling), ...courseWords(telling, isFought)],
     beats: account.points.map((point) => ({ ...point, ...captionOf(point, telling) })),
     charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
     battle: isFought ? battleFromOrders(account, won && !account.isParted) : null,
@@ -128,8 +130,8 @@ function victoryWords(
     : m.dawn_battle_all({ value });
 }
 
-/** What the armies did with the outcome, and why. */
-function causeWords(telling: Narration, isFought: boolean): readonly string[] {
+/** What the armies did with the outcome, and what helped or stalled them. */
+function courseWords(telling: Narration, isFought: boolean): readonly string[] {
   const { account, who } = telling;
   const { ending, known, isParted } = account;
   const cause = account.cause.map((point) => turningPointWords(point, telling));
@@ -137,7 +139,7 @@ function causeWords(telling: Narration, isFought: boolean): readonly string[] {
   const attacks = account.won && !isParted ? [] : ordersWords(account);
   switch (ending) {
     case 'broken':
-      return [luckWords(account) ?? attacks, telling.blame((one) => whatIfWords(one, telling))].flat();
+      return [luckWords(account) ?? attacks].flat();
     case 'undecided':
     case 'guessed':
       return [...attacks, ...(cause.length > 0 ? cause : [m.chosen_none()])];
@@ -157,42 +159,6 @@ function causeWords(telling: Narration, isFought: boolean): readonly string[] {
       return [battle, ...(cause.length > 0 ? [...cause, ...attacks] : shortfalls(telling).slice(0, 2))];
     }
   }
-}
-
-function whatIfWords(blamed: Violation, telling: Narration): readonly string[] {
-  const { account, who, charged } = telling;
-  const mistake = account.mistakes.find(({ seq }) => seq === blamed.seq);
-  if (mistake === undefined) return [];
-  if (account.alsoBlamed.length > 0)
-    return [...new Set([mistake, ...account.alsoBlamed].map((one) => mistakeWords(one, telling))), m.dawn_blame_any()];
-  if (account.whatIf === null) return [mistakeWords(mistake, telling), m.dawn_if_corrected()];
-  const { instead, effect } = account.whatIf;
-  const params = {
-    who: who(mistake.by, mistake.seq),
-    effect:
-      effect === null ? m.dawn_then_one() : m.dawn_then_proposed({ ...effect, who: who(effect.officer, effect.seq) }),
-  };
-  switch (instead.type) {
-    case 'enclose':
-      return [m.dawn_if_enclosed({ ...params, pair: pairSign(instead.pair) })];
-    case 'write-vote':
-      return [m.dawn_if_written({ ...params, entry: pairSign(instead.pair) })];
-    case 'write-promise':
-      return [m.dawn_if_written({ ...params, entry: `#${instead.n}` })];
-    case 'reject':
-      return [m.dawn_if_rejected({ ...params, n: instead.n })];
-    case 'propose':
-      return [m.dawn_if_proposed({ ...params, value: instead.value })];
-    case 'wait':
-      return [mistakeWords(mistake, telling), m.dawn_if_waited(params)];
-    case 'keep-rule':
-      return [m.dawn_if_kept({ ...params, name: charged(mistake).name })];
-  }
-}
-
-export function armiesWords(armies: readonly Pick<ArmyAttack, 'army'>[]): string {
-  const [army = 0, ...more] = armies.map((one) => one.army);
-  return more.length === 0 ? m.seat_army({ army }) : m.seat_armies({ armies: listed([army, ...more].map(String)) });
 }
 
 type Orders = Pick<Account, 'armies' | 'attacked'>;

@@ -69,7 +69,7 @@
 
   function notebookOf(general: Acceptor): ShownNotebook {
     const { look, note } = paxosStandingOf(index, general, seq) ?? {};
-    const isWrong = note?.look === 'fault' && account.mistakes.length + account.blame.length > 0;
+    const isWrong = note?.look === 'fault' && account.mistakes.length + account.rain.length > 0;
     return { ...notebookAt(index, general, seq), look: isWrong ? 'fault' : look === 'blank' ? undefined : look };
   }
 </script>

@@ -15,7 +15,7 @@ export function sideLineContrast(
 ): readonly string[] | null {
   const [now] = verdict.chosen;
   const [before] = played.chosen;
-  if (!now || !before || verdict.violations.some(({ severity }) => severity === 'unsafe')) return null;
+  if (!now || !before || verdict.quadrant !== 'sound') return null;
   const game = analyseGame(index, verdict);
   const voters = votesFor(game, before).map(({ by }) => label(by));
   const pair = pairSign(before);

@@ -16,7 +16,7 @@ import { planGameStops } from './plan-stops.ts';
 import { phasesOf, stopsOf } from './stop-words.ts';
 import { readFortNote } from '#shared/protocols/paxos/play/fort-game.ts';
 import { fortNameInNote } from '../words/forts.ts';
-import { repairedGame } from '#shared/protocols/paxos/replay/repaired-game.ts';
+import { correctedGameOf, gameWithout } from '#shared/protocols/paxos/account/corrected-game.ts';
 import { whatIfQuestion, letterMoveWords } from './move-words.ts';
 import { rounds } from './rounds.ts';
 import { standIns } from './stand-ins.ts';
@@ -46,7 +46,8 @@ export default {
   rounds,
   moveWords: letterMoveWords,
   moveQuestion: whatIfQuestion,
-  correct: repairedGame,
+  repair: gameWithout,
+  correct: correctedGameOf,
   contrast: sideLineContrast,
   // A game of announcements has no correct way to finish.
   analyser: (header: object) => ('letters' in header && header.letters === 'announcements' ? undefined : analyser),

@@ -1,7 +1,6 @@
 import { quorumOf } from '#shared/engine/game/seats.ts';
 import type { Account } from '#shared/protocols/paxos/account/account.ts';
 import { firstOfEachValue, type TurningPoint } from '#shared/protocols/paxos/account/points.ts';
-import { samePair } from '#shared/protocols/paxos/letters.ts';
 import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import { m } from '#messages';
@@ -20,7 +19,7 @@ export function stopsOf({ header: { armies, letters } }: SessionIndex, account: 
     moves: movesBehind(point),
     tellsEnd: point.type === 'stall' && point.stall.type !== 'captured',
     words: (cast) => captionOf(point, narrationContextOf(account, { cast })).words,
-    reason: (cast) => (isPlain ? plainReason(point, cast) : reasonOf(point, account, cast)),
+    reason: (cast) => (isPlain ? plainReason(point, cast) : reasonOf(point, account)),
   }));
   if (isPlain) return stops;
   const start: TourStop = { seq: 0, words: () => m.tour_start({ armies, quorum: quorumOf(armies) }) };
@@ -56,12 +55,10 @@ function plainReason({ type, letters: [letter] }: TurningPoint, { label }: Cast)
   return letter === undefined ? null : say({ from: label(letter.from) });
 }
 
-function reasonOf(point: TurningPoint, { tainted, armies }: Account, { label }: Cast): string | null {
+function reasonOf(point: TurningPoint, { armies }: Account): string | null {
   switch (point.type) {
     case 'proposed': {
       const { report, promises } = point.ballot;
-      const origin = tainted.find(({ pair }) => samePair(pair, report?.letter.accepted ?? null))?.mistake;
-      if (origin !== undefined) return m.tour_bound_tainted_why({ who: label(origin.by) });
       if (report !== null) return m.tour_bound_why();
       const empty = promises.filter(({ letter }) => letter.accepted === null);
       return empty.length >= quorumOf(armies.length) ? m.tour_free_why() : null;
@@ -78,8 +75,8 @@ function reasonOf(point: TurningPoint, { tainted, armies }: Account, { label }: 
       return ruleWords(point.mistake.rule, 'why');
     case 'rain':
       return m.tour_rain_why();
-    case 'forgot':
-      return m.tour_forgot_why();
+    case 'sequel':
+      return point.slip.world ? m.tour_forgot_why() : m.why_sequel();
     case 'raid':
       return m.tour_raid_why();
     case 'stall':

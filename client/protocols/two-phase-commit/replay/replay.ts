@@ -12,6 +12,8 @@ import kit from '../puzzles/kit.ts';
 import { summaryOf } from '../verdict/summary.ts';
 import { standingOf } from '../standing.ts';
 import { replayPhases, replayStops } from './stops.ts';
+import { correctGame } from '#shared/engine/replay/diagnosis.ts';
+import { judgeRecord } from '#shared/protocols/two-phase-commit/judge.ts';
 import { repairedGame } from '#shared/protocols/two-phase-commit/blame.ts';
 
 function standings(index: SessionIndex): (seat: Seat, seq: number) => SeatCard | null {
@@ -32,5 +34,12 @@ export default {
   standings,
   account: accountOf,
   summary: summaryOf,
-  correct: (record, seqs, account: Account) => repairedGame(record, seqs, account),
+  repair: repairedGame,
+  correct: (record, account: Account, asked: Account['mistakes'][number] | undefined) =>
+    correctGame(
+      account,
+      asked,
+      (moves) => repairedGame(record, moves),
+      (game) => judgeRecord(game).outcome !== 'broken',
+    ),
 } satisfies Partial<ReplayPart>;

@@ -106,7 +106,7 @@ function causeWords(account: Account, voice: SummaryPhrases<Letter>): readonly s
         attack.length > 0 && home.length > 0
           ? m.tpc_story_split({ attack: all(attack), home: all(home) })
           : m.tpc_story_both_ways();
-      const blame = voice.blame((fatal) => [m.tpc_dawn_fatal(voice.charged(fatal))]);
+      const blame = voice.causes((fatal) => m.tpc_dawn_fatal(voice.charged(fatal)));
       return [broken.atomicity === null ? m.tpc_story_invalid() : split, ...blame];
     }
   }

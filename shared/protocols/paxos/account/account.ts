@@ -1,23 +1,19 @@
 /** The account of a game of Paxos. What was chosen, who knew it and what the armies did are three separate facts. */
-import type { RecordEvent } from '#shared/engine/game/record.ts';
 import { modeOf } from '#shared/engine/game/mode.ts';
 import { armyOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
 import { partiesIn, type Account as AnyAccount, type MoveRef } from '#shared/engine/replay/account.ts';
-import type { Violation } from '../finding.ts';
-import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
+import type { Diagnosis } from '#shared/engine/replay/diagnosis.ts';
 import { areArmiesParted, endingOf, isOutOfTime, isStopped, starsShown, type Ending } from '../judge/battle.ts';
-import { isProtocolEvent } from '../play/record.ts';
-import { agreementHolds } from '../referee.ts';
 import type { ChosenPair, ValueSince, Verdict } from '../judge/verdict.ts';
-import type { Pair } from '../letters.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
-import type { RuleId } from '../rules.ts';
 import { analyseGame } from './ballots.ts';
-import { taintedProposals, unawareArmies, repairBlamedMove, type BlameRepair } from './cause.ts';
 import { contributionsIn, type PaxosContribution } from './credits.ts';
 import { insightOf, type Insight } from './insight.ts';
-import { mistakeDetailsOf, type Mistake } from './mistakes.ts';
+import { lostArmyIn, type LostArmy } from './lost-army.ts';
+import { gradedMovesOf, type Mistake } from './mistakes.ts';
 import { keyMomentsIn, storyMomentsIn, type TurningPoint } from './points.ts';
+import { splitIn, type Split } from './split.ts';
+import { unawareArmies } from './stalls.ts';
 import type { FortNote } from '../play/fort-game.ts';
 
 export interface ArmyAttack {
@@ -30,7 +26,7 @@ export interface ArmyAttack {
   readonly basis: 'informed' | 'guess' | 'unheard';
 }
 
-export interface Account extends AnyAccount<RuleId> {
+export interface Account extends Omit<AnyAccount, keyof Diagnosis>, Diagnosis<Mistake> {
   readonly outcome: Verdict['outcome'];
   readonly ending: Ending;
   /** Null unless the record is a fort's. */
@@ -51,13 +47,8 @@ export interface Account extends AnyAccount<RuleId> {
   readonly isStopped: boolean | null;
   /** A friend commanded the red army, and the game reached its deadline. */
   readonly isOutOfTime: boolean;
-  readonly mistakes: readonly Mistake[];
-  readonly alsoBlamed: readonly Mistake[];
-  /** The proposals that rest on an unsafe move, each with that move. */
-  readonly tainted: readonly { readonly pair: Pair; readonly mistake: Violation }[];
-  /** What correcting the one blamed move would have changed. */
-  readonly whatIf: BlameRepair | null;
-  /** Unless agreement broke, why the armies fell short, or how they succeeded. */
+  readonly failure: Split | LostArmy | null;
+  /** Unless agreement broke, what stalled the armies, or how they succeeded. */
   readonly cause: readonly TurningPoint[];
   readonly points: readonly TurningPoint[];
   readonly deeds: readonly PaxosContribution[];
@@ -68,15 +59,16 @@ export interface Account extends AnyAccount<RuleId> {
 
 /** `index` is null for a reader who may not have the record. The account then has only what the verdict shows. */
 export function accountOf(verdict: Verdict, index: SessionIndex | null): Account {
-  const { outcome, chosen, knows, told, blame, battle } = verdict;
+  const { outcome, chosen, knows, told, battle } = verdict;
   const game = index && analyseGame(index, verdict);
   const unaware = unawareArmies(verdict);
   const ending = endingOf(verdict, index, unaware.length);
   const isStory = index !== null && modeOf(index.header) === 'story';
   const stars = starsShown(verdict, index?.header);
   const won = stars.agreed || ending === 'chosen';
-  const faults = mistakeDetailsOf(verdict, game);
-  const [blamed, ...others] = blame;
+  const graded = gradedMovesOf(verdict, game);
+  const failure = outcome === 'broken' ? splitIn(verdict, game, graded) : game && lostArmyIn(game, graded);
+  const diagnosis = { ...graded, failure };
   const orders = index?.events.filter((event) => event.type === 'ordered') ?? [];
   const last = game?.trails.at(-1);
   return {
@@ -85,7 +77,6 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     won,
     stars,
     chosen,
-    blame,
     isParted: areArmiesParted(battle),
     isStory,
     isStopped: index && isStopped(index, verdict),
@@ -101,36 +92,14 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
       basis: justified ? (unaware.includes(army) ? 'unheard' : 'informed') : 'guess',
     })),
     attacked: battle.value,
-    ...faults,
-    alsoBlamed: index === null ? [] : alsoBlamed(index, blame, faults.mistakes),
-    tainted: game === null || stars.clean ? [] : taintedProposals(game),
-    whatIf: game && blamed && blamed.world !== true && others.length === 0 ? repairBlamedMove(game, blamed) : null,
-    ...(game ? keyMomentsIn(game, faults.mistakes, { won, isFought: ending !== 'chosen' }) : { cause: [], points: [] }),
-    ...(game && isStory && chosen.length > 0 && storyMomentsIn(game, faults.mistakes)),
+    ...diagnosis,
+    ...(game ? keyMomentsIn(game, diagnosis, { won, isFought: ending !== 'chosen' }) : { cause: [], points: [] }),
+    ...(game && isStory && chosen.length > 0 && storyMomentsIn(game, graded.mistakes)),
     deeds: game && won ? contributionsIn(game) : [],
     insights: Object.fromEntries(seatsOf(battle.armies.length).map((seat) => [seat, insightOf(index, verdict, seat)])),
     lastLetter: last ? { seat: last.letter.from, seq: last.sent } : null,
     ...partiesIn(index, game?.trails ?? []),
   };
-}
-
-/** The most mistakes that `alsoBlamed` tests, because each one takes a replay of the game. */
-const MAX_SUSPECTS = 5;
-
-/** The later mistakes whose correction alone would also repair the game. The verdict blames only the earliest such move. */
-function alsoBlamed(
-  { header, events }: SessionIndex,
-  [blamed, ...others]: Verdict['blame'],
-  mistakes: readonly Mistake[],
-): readonly Mistake[] {
-  if (blamed === undefined || blamed.world === true || others.length > 0) return [];
-  const suspects = mistakes
-    .filter(({ seq, severity }) => severity === 'unsafe' && seq > blamed.seq)
-    .slice(0, MAX_SUSPECTS);
-  if (suspects.length === 0) return [];
-  const protocol = (events as readonly RecordEvent[]).filter(isProtocolEvent);
-  const played = findingsAsPlayed(header, protocol);
-  return suspects.filter(({ seq }) => agreementHolds(repairGame(header, protocol, played, new Set([seq])).referee));
 }
 
 function inOrder(seats: Verdict['knows']): readonly (ValueSince & MoveRef)[] {

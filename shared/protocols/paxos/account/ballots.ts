@@ -95,6 +95,32 @@ export function ballotFor({ ballots }: IndexedGame, pair: Pair): Ballot | undefi
   return ballots.find(({ trails }) => trails.some(({ letter }) => letter.kind === 'accept' && samePair(letter, pair)));
 }
 
+/** The promises for the number `n` that an officer held at a move: of each general, the last to arrive. */
+export function promisesHeld(
+  { ballots }: IndexedGame,
+  { seat, seq }: MoveRef,
+  n: number,
+): readonly Trail<PromiseLetter>[] {
+  const { trails = [] } = ballots.find((one) => one.n === n && one.officer === seat) ?? {};
+  const lastArrival = ({ arrived = 0, again = Infinity }: Trail): number => (again < seq ? again : arrived);
+  const held = trails
+    .filter((trail): trail is Trail<PromiseLetter> => trail.letter.kind === 'promise' && arrivedBy(trail, seq))
+    .sort((a, b) => lastArrival(a) - lastArrival(b));
+  return [...new Map(held.map((trail) => [trail.letter.from, trail])).values()];
+}
+
+/** A promise that reported an acceptance. */
+export interface Report extends MoveRef {
+  readonly pair: Pair;
+}
+
+/** The highest-numbered first. */
+export function reportsIn(promises: readonly Trail<PromiseLetter>[]): readonly Report[] {
+  return promises
+    .flatMap(({ letter: { from, accepted }, sent }) => (accepted ? { seat: from, seq: sent, pair: accepted } : []))
+    .sort((a, b) => b.pair.n - a.pair.n);
+}
+
 /** The generals who accepted a pair, in order, up to the one who made it chosen. */
 export function votesFor(
   { index, quorum }: Pick<IndexedGame, 'index' | 'quorum'>,

@@ -1,7 +1,8 @@
-/** What the ending shows of a finished game: its table of rounds, the decisive move, and how each army got its attack time. */
+/** What the ending shows of a finished game: its table of rounds, the proof of its failure, and how each army got its attack time. */
 import type { GameEvent } from '#shared/engine/game/events.ts';
 import { acceptorsOf, armyOf, proposerOf, type Seat } from '#shared/engine/game/seats.ts';
-import { blamedMovesIn, seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
+import { seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
+import { causesIn } from '#shared/engine/replay/diagnosis.ts';
 import { arrivedBy, type Trail } from '#shared/engine/replay/letter-trails.ts';
 import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
 import { valueAt } from '#shared/engine/replay/value-timeline.ts';
@@ -10,11 +11,10 @@ import type { PlayerHeader } from '../play/header.ts';
 import type { PlayerEvent } from '../play/redact.ts';
 import { newView, viewEvent, type PlayerView } from '../play/view.ts';
 import { mayHaveBeenChosen } from '../table/seen.ts';
-import { coversRound, type Round, type Table } from '../table/table.ts';
+import { type Table } from '../table/table.ts';
 import { votersOf, wholeGameTable } from './whole-table.ts';
 import type { Account, ArmyAttack } from './account.ts';
 import type { IndexedGame } from './ballots.ts';
-import type { Mistake } from './mistakes.ts';
 import {
   tableHitOf,
   tableHitsOfTrick,
@@ -24,6 +24,7 @@ import {
   type CommanderMove,
   type Strike,
 } from './strike.ts';
+import { withGuesses, withOutline, witnessOf, type Witness } from './witness.ts';
 
 /** A general's report that carried the chosen time from one round into a later one. */
 export interface CarriedReport {
@@ -63,9 +64,9 @@ export interface DawnSummary {
   readonly voters: readonly (readonly MoveRef[])[];
   /** The table with only the red army's marks on it. */
   readonly struck: Table;
-  /** The mistakes that broke agreement, or else sent an army to its loss or to the wrong time. */
-  readonly culprits: readonly Mistake[];
-  /** Whether the story's script told the player to make the mistakes in `culprits`. */
+  /** Null unless somebody or the rain caused a failure. */
+  readonly witness: Witness | null;
+  /** Whether the story's script told the player to make the mistakes that caused it. */
   readonly isScripted: boolean;
   readonly strike: Strike | null;
   readonly sorties: readonly CommanderMove[];
@@ -87,19 +88,20 @@ export function dawnSummaryOf(game: IndexedGame, account: Account): DawnSummary 
   const marked = (table: Table): Table => withHits(table, hits);
   const [first] = account.chosen;
   const agreed = outcome === 'consensus' ? first : undefined;
-  const culprits = outcome === 'broken' ? breakersIn(account) : misleadersIn(game, account);
-  const whole = wholeGameTable(game, mistakes);
-  // If there are culprits, omit the red army's marks, which would make an innocent move look like a wrong one.
-  const plain = culprits.length > 0 ? withGuesses(whole, culprits) : marked(whole);
+  const causes = causesIn(account);
+  const witness = witnessOf(game, account);
+  const slips = witness ? [...mistakes, ...(account.failure?.links ?? []).map(({ slip }) => slip)] : mistakes;
+  const whole = wholeGameTable(game, slips);
+  // Next to a cause, the red army's marks would make an innocent move look like a wrong one.
+  const plain = witness ? withGuesses(whole, causes) : marked(whole);
   const carry = agreed ? carryIn(game, account, agreed) : null;
   return {
-    table: outcome === 'broken' ? withOverlap(plain) : carry === null ? plain : withCarry(plain, carry),
+    table: withLink(plain, witness, carry),
     voters: whole.map((row) => votersOf(game, row)),
     struck: marked(wholeGameTable(game, [])),
-    culprits,
+    witness,
     // The only scene in which this rule can be broken also tells the player to break it.
-    isScripted:
-      account.isStory && culprits.length > 0 && culprits.every(({ by, rule }) => by === 'P1' && rule === 'O4'),
+    isScripted: account.isStory && causes.length > 0 && causes.every(({ by, rule }) => by === 'P1' && rule === 'O4'),
     strike,
     sorties,
     carry,
@@ -121,31 +123,6 @@ function knowledgeIn({ isStory, chosen, armies, known, told }: Account): DawnSum
     const informed = prover ?? told.find(({ seat }) => armyOf(seat) === army);
     return { army, value: informed?.value ?? null, prover };
   });
-}
-
-const breakersIn = (account: Account): readonly Mistake[] =>
-  account.mistakes.filter(({ seq }) => blamedMovesIn(account).some((one) => one.seq === seq));
-
-/** Whether two mistakes are one player's unproven claim, announcement or order of the same time. In a battle, these are one tap. */
-export const isSameGuess = (a: Mistake, b: Mistake): boolean =>
-  a.severity === 'belief' && b.severity === 'belief' && a.by === b.by && a.value === b.value;
-
-/** Traces the time of each army that attacked wrongly back through the announcements, to the player who guessed it. */
-function misleadersIn(game: IndexedGame, { mistakes, armies, chosen, attacked }: Account): readonly Mistake[] {
-  const mistakeAt = (seq: number): Mistake | undefined =>
-    mistakes.find((one) => [one, ...one.sequels].some((move) => move.seq === seq));
-  function originOf(value: string, isHearer: (seat: Seat) => boolean, until: number): Mistake | undefined {
-    const teller = newsOf(game, value, until).find(({ letter }) => isHearer(letter.to))?.letter.from;
-    // Only the first letter of an announcement is recorded as a mistake.
-    const first = game.trails.find(({ letter }) => announces(letter, value) && letter.from === teller);
-    return first && (mistakeAt(first.sent) ?? originOf(value, (seat) => seat === teller, first.sent));
-  }
-  const guesses = armies.flatMap(({ army, value, basis }) => {
-    if (value === null || (value === chosen[0]?.value && (attacked !== null || basis !== 'guess'))) return [];
-    const order = orderedAt(game, army);
-    return mistakeAt(order) ?? originOf(value, (seat) => armyOf(seat) === army, order) ?? [];
-  });
-  return [...new Set(guesses.flatMap((guess) => mistakes.find((one) => isSameGuess(one, guess)) ?? []))];
 }
 
 /**
@@ -179,40 +156,11 @@ function viewBefore({ index }: IndexedGame, { seat, seq }: MoveRef): PlayerView 
   return (events as readonly PlayerEvent[]).reduce(viewEvent, newView(header as PlayerHeader, seat));
 }
 
-function linked(table: Table, rounds: readonly Round[], generals: readonly Seat[]): Table {
-  return table.map((row) =>
-    rounds.some((round) => coversRound(row, round))
-      ? { ...row, cells: row.cells.map((cell) => ({ ...cell, isLink: generals.includes(cell.general) })) }
-      : row,
-  );
-}
-
-/** Marks the round whose own officer took it for chosen without proof. */
-function withGuesses(table: Table, culprits: readonly Mistake[]): Table {
-  return table.map((row) => {
-    const guess = culprits.find(
-      ({ severity, by, value }) => severity === 'belief' && by === row.officer && value === row.value,
-    );
-    return guess && row.verdict === undefined ? { ...row, broke: row.broke ?? guess.rule } : row;
-  });
-}
-
-function withCarry(table: Table, { general, from, into }: CarriedReport): Table {
-  const rounds = [from.n, into].map((n) => ({ n, value: from.value, officer: null }));
-  return linked(table, rounds, [general.seat]);
-}
-
-/** Highlights the generals who should have prevented a conflict: they accepted the lower choice and promised the higher. */
-function withOverlap(table: Table): Table {
-  const [lower, ...others] = table.filter(({ verdict }) => verdict !== undefined);
-  const higher = others.find(({ value }) => value !== lower?.value);
-  if (lower === undefined || higher === undefined) return table;
-  const both = lower.cells.filter(({ state }, i) => state === 'accepted' && higher.cells[i]?.promise !== undefined);
-  return linked(
-    table,
-    [lower, higher],
-    both.map(({ general }) => general),
-  );
+/** Outlines the generals through whom a link broke, or else the one whose report carried the time. */
+function withLink(table: Table, witness: Witness | null, carry: CarriedReport | null): Table {
+  const broken = witness?.steps.find(({ type }) => type === 'link');
+  if (broken !== undefined) return withOutline(table, broken);
+  return carry ? withOutline(table, { rounds: [carry.from.n, carry.into], generals: [carry.general.seat] }) : table;
 }
 
 function overtakenIn(table: Table, agreed: Pair): Pair | null {
@@ -252,11 +200,9 @@ function sourceOf(game: IndexedGame, { army, value }: ArmyAttack): ArmyOrderSour
 const orderedAt = ({ index }: IndexedGame, army: number): number =>
   index.events.findLast((event) => event.type === 'ordered' && event.army === army)?.seq ?? 0;
 
-const announces = (letter: Letter, value: string): boolean => letter.kind === 'announce' && letter.value === value;
-
 /** The announcements of a time that had arrived by the event `until`, in order of arrival. */
 function newsOf({ trails }: IndexedGame, value: string, until: number): readonly Trail<Letter>[] {
   return trails
-    .filter((trail) => announces(trail.letter, value) && arrivedBy(trail, until))
+    .filter((trail) => trail.letter.kind === 'announce' && trail.letter.value === value && arrivedBy(trail, until))
     .sort((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0));
 }

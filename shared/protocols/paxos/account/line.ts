@@ -25,7 +25,7 @@ export function play({ events, referee }: Line, act: ProtocolAct): void {
   advance(referee, event);
 }
 
-export const nextId = ({ events }: Line): string => `side-${events.length}`;
+export const nextId = ({ events, referee }: Line): string => `side-${events.length}-${referee.messages.letters.size}`;
 
 export function deliver(line: Line, { id }: Letter): void {
   if (line.referee.messages.undelivered.has(id)) play(line, { type: 'delivered', letter: id });

@@ -6,26 +6,14 @@ import { acceptorOf, acceptorsOf, armyOf, proposersOf, type Seat } from '#shared
 import { hasVoted } from '../acceptor-state.ts';
 import type { ProtocolAct } from '../events.ts';
 import { judgeRecord } from '../judge/judge.ts';
-import { firstKnownAt } from '../knowledge.ts';
 import type { Pair } from '../letters.ts';
 import { ownNumbers } from '../own-numbers.ts';
 import type { SessionRecord } from '../play/record.ts';
-import { generalIn, knowledgeOf } from '../referee.ts';
+import { generalIn } from '../referee.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
 import { SETTINGS } from '../settings.ts';
 import { analyseGame } from './ballots.ts';
-import {
-  announce,
-  beliefOf,
-  collect,
-  deliver,
-  giveOrders,
-  lineFrom,
-  nextId,
-  play,
-  replyTo,
-  type Line,
-} from './line.ts';
+import { announce, beliefOf, collect, giveOrders, lineFrom, play, replyTo, type Line } from './line.ts';
 import { nearMissPlans } from './near-miss.ts';
 import type { Phase } from './split-search.ts';
 import { wantedTimeOf } from '../play/header.ts';
@@ -78,23 +66,6 @@ export function loneAttackAfter(
     if (confirmed !== null) return confirmed;
   }
   return null;
-}
-
-/** Completes a corrected game: if any army gave its order, an officer with proof informs the rest. */
-export function withAllInformed(record: SessionRecord): SessionRecord {
-  const { header } = record;
-  const line = lineFrom({ header, events: record.events.filter(({ type }) => type !== 'ended') });
-  const officers = proposersOf(header.armies);
-  const from = officers.find((one) => knowledgeOf(line.referee, one).known.size > 0);
-  const value = from && firstKnownAt(knowledgeOf(line.referee, from).known)?.value;
-  if (from === undefined || value === undefined || line.referee.orders.size === 0) return record;
-  for (const to of officers.filter((one) => !line.referee.orders.get(armyOf(one))?.value)) {
-    const letter = { id: nextId(line), kind: 'announce', from, to, value } as const;
-    if (to !== from) play(line, { type: 'sent', letter });
-    deliver(line, letter);
-    play(line, { type: 'ordered', army: armyOf(to), by: to, value });
-  }
-  return { header, events: line.events };
 }
 
 /** Null unless the judge finds that this army attacked alone, and that the move at `from` is the last fault and the cause. */

@@ -1,20 +1,18 @@
-/** Lists each mistake in a game of Paxos once, with details from the record. */
-import { armyOf, proposersOf, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
-import {
-  sortViolations,
-  type SortedViolations,
-  type Mistake as AnyMistake,
-  type MoveRef,
-} from '#shared/engine/replay/account.ts';
+/** Grades each wrong move in a game of Paxos once, with details from the record. */
+import { acceptorOf, armyOf, proposersOf, type Proposer } from '#shared/engine/game/seats.ts';
+import type { MoveRef } from '#shared/engine/replay/account.ts';
+import { gradeMoves, type GradedMoves, type Grading, type WithSequels } from '#shared/engine/replay/diagnosis.ts';
 import { arrivedBy } from '#shared/engine/replay/letter-trails.ts';
-import { countUpTo } from '#shared/engine/replay/value-timeline.ts';
+import { countUpTo, valueAt } from '#shared/engine/replay/value-timeline.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import type { Claimed } from '../events.ts';
-import { samePair, voteIn, type Letter, type Pair } from '../letters.ts';
+import type { Violation } from '../finding.ts';
+import { isRequest, samePair, voteIn, type AcceptLetter, type Letter, type Pair, type Request } from '../letters.ts';
+import type { Notebook } from '../notebook.ts';
 import { isOwnNumber } from '../own-numbers.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
-import type { RuleId } from '../rules.ts';
-import type { IndexedGame } from './ballots.ts';
+import { MISREPORTS, type RuleId } from '../rules.ts';
+import { promisesHeld, reportsIn, type IndexedGame, type Report } from './ballots.ts';
 
 /** The second officer to use a ballot number violates O6, even if that officer owns the number. */
 interface Reuse {
@@ -30,123 +28,151 @@ interface Switch {
   readonly value: string;
 }
 
-/** An order to attack a fort, based on letters that didn't prove a choice (O7). */
-interface UnprovenOrder {
+/** A claim whose letters didn't prove a choice (O7). */
+interface UnprovenClaim {
   readonly pair: Pair;
   /** How many generals the officer's letters showed to have accepted that pair. */
   readonly shown: number;
   /** The different numbers under which they showed its value, in ascending order. */
   readonly numbers: readonly number[];
-  /** The armies checked the proof, and didn't attack. */
+  /** At a fort: the armies checked the proof, and didn't attack. */
   readonly isRefused: boolean;
 }
 
-/** The optional fields need the record. */
-export interface Mistake extends AnyMistake<RuleId> {
+/** A violation, with the facts of its move. The optional fields need the record. */
+export interface Slip extends Violation {
   readonly letter?: Letter | undefined;
   /** The time that the move proposed, claimed, announced or ordered. */
   readonly value?: string | undefined;
+  /** What a general had really promised and accepted before the move. */
+  readonly owed?: Notebook;
+  /** The request that a general answered. */
+  readonly request?: Request;
+  /** How many generals' promises an officer held for the number that they proposed under. */
+  readonly promises?: number;
   /** A general's reply had arrived twice when the officer counted a majority. */
   readonly hasCopy?: boolean;
+  /** A promise for another number had arrived during the round, from a general who hadn't promised this one. */
+  readonly hasStale?: boolean;
   /** The highest-numbered report that the officer held, and didn't follow. */
-  readonly ignored?: (MoveRef & { readonly pair: Pair }) | undefined;
-  readonly order?: UnprovenOrder;
+  readonly ignored?: Report | undefined;
+  readonly claim?: UnprovenClaim;
   readonly reuse?: Reuse;
   readonly switched?: Switch;
 }
 
-/** Breaking one of these rules corrupts a general's notebook, and so makes the later answers wrong too. */
-const SPOIL_NOTEBOOK: readonly RuleId[] = ['G2', 'G3', 'G7', 'G8', 'G9', 'G10'];
+export type Mistake = WithSequels<Slip>;
 
-export function mistakeDetailsOf(
-  { violations, blame, battle }: Verdict,
-  game: IndexedGame | null,
-): SortedViolations<RuleId> & { readonly mistakes: readonly Mistake[] } {
-  const blamed = new Set(blame.map(({ seq }) => seq));
-  const faults = sortViolations(violations, ({ seq, rule, root }) => {
-    // A move that the verdict blames is a separate mistake, because it needs its own correction.
-    if (blamed.has(seq)) return [];
-    // One tap both claims and announces, so an unproven announcement (O8) belongs to the unproven claim (O7).
-    if (rule === 'O8') return ['O7'];
-    return root ? [] : SPOIL_NOTEBOOK;
-  });
-  const mistakes = withOrders(faults.mistakes, battle.armies.length);
-  return { ...faults, mistakes: game === null ? mistakes : mistakes.map((one) => detailed(game, one)) };
+type Field = keyof Notebook;
+
+/** The fields of a general's notebook that breaking each rule may leave wrong. */
+const SPOILS: Readonly<Partial<Record<RuleId, readonly Field[]>>> = {
+  G1: ['promised'],
+  G2: ['promised'],
+  G3: ['promised', 'accepted'],
+  G7: ['accepted'],
+  G8: ['accepted'],
+  G9: ['promised'],
+  G10: ['promised', 'accepted'],
+};
+
+/** The rules that a general breaks in good faith if the notebook's accepted pair is wrong. The others follow from its promise. */
+const FROM_ACCEPTED: readonly RuleId[] = [...MISREPORTS, 'G7', 'G8'];
+
+/** One tap claims a time, announces it and orders the attack. Without the record, only the army is known of each part. */
+const guessOf = ({ by, value }: Slip): string =>
+  value === undefined ? `army ${by.replace(/\D+/, '')}` : `${by} ${value}`;
+
+const GRADING: Grading<Slip> = {
+  spoils: (slip) =>
+    slip.severity === 'belief' ? [guessOf(slip)] : (SPOILS[slip.rule] ?? []).map((field) => `${slip.by} ${field}`),
+  follows(slip) {
+    const { by, rule, root, severity } = slip;
+    if (severity === 'belief') return rule === 'O7' ? null : guessOf(slip);
+    return root ? null : `${by} ${FROM_ACCEPTED.includes(rule) ? 'accepted' : 'promised'}`;
+  },
+  isSlow: ({ severity, rule }) => severity === 'slow' || rule === 'D3',
+};
+
+export function gradedMovesOf({ violations }: Verdict, game: IndexedGame | null): GradedMoves<Mistake> {
+  return gradeMoves<Slip>(game === null ? violations : violations.map((one) => detailed(game, one)), GRADING);
 }
 
-/** At a fort, one tap is a claim, an announcement to each other seat and an order, with no event between them. */
-function withOrders(mistakes: readonly Mistake[], armies: number): readonly Mistake[] {
-  const orders = mistakes.filter(({ rule }) => rule === 'X1');
-  const ordersOf = ({ rule, by, seq }: Mistake): readonly Mistake[] =>
-    orders.filter((one) => rule === 'O7' && one.seq === seq + 2 * armies && one.by === `army ${armyOf(by as Seat)}`);
-  const joined = new Set(mistakes.flatMap(ordersOf));
-  return mistakes
-    .filter((one) => !joined.has(one))
-    .map((one) => ({ ...one, sequels: [...one.sequels, ...ordersOf(one)] }));
-}
-
-function detailed(game: IndexedGame, mistake: Mistake): Mistake {
-  const { events, seqs } = game.index;
-  const event = events[countUpTo(seqs, mistake.seq - 1)];
+function detailed(game: IndexedGame, violation: Violation): Slip {
+  const { events, seqs, generals, drawing } = game.index;
+  const event = events[countUpTo(seqs, violation.seq - 1)];
   switch (event?.type) {
     case 'ordered':
       // The referee charges the army, but one of its players gave the order.
-      return { ...mistake, by: event.by, value: event.value ?? undefined };
-    case 'claimed':
+      return { ...violation, by: event.by, value: event.value ?? undefined };
+    case 'claimed': {
+      const hasCopy = repliedTwice(game, violation, 'accepted', event);
+      return { ...violation, value: event.value, hasCopy, claim: unprovenClaim(game, event) };
+    }
+    case 'answered': {
+      const pages = generals.get(event.by);
+      const request = drawing.posted.get(event.re)?.letter;
       return {
-        ...mistake,
-        value: event.value,
-        hasCopy: repliedTwice(game, mistake, 'accepted', event),
-        ...(game.fort && { order: unprovenOrder(game, event) }),
+        ...violation,
+        letter: event.reply ?? undefined,
+        ...(pages && { owed: valueAt(pages, event.seq - 1).owed }),
+        ...(request && isRequest(request) && { request }),
       };
-    case 'answered':
-      return { ...mistake, letter: event.reply ?? undefined };
+    }
     case 'sent': {
       const { letter } = event;
-      if (letter.kind === 'prepare') return { ...mistake, letter, ...clashOf(game, mistake, letter) };
+      const sent = { ...violation, letter, ...clashOf(game, violation, letter) };
+      if (letter.kind === 'prepare') return sent;
       const { value } = letter;
-      const hasCopy =
-        letter.kind === 'announce'
-          ? repliedTwice(game, mistake, 'accepted', { value })
-          : repliedTwice(game, mistake, 'promise', { n: letter.n });
-      if (letter.kind === 'accept' && (mistake.rule === 'O3' || mistake.rule === 'O4'))
-        return { ...mistake, letter, value, ignored: highestReport(game, mistake, letter.n) };
-      return { ...mistake, letter, value, hasCopy, ...clashOf(game, mistake, letter) };
+      if (letter.kind === 'accept') return { ...sent, value, ...groundsOf(game, violation, letter) };
+      return { ...sent, value, hasCopy: repliedTwice(game, violation, 'accepted', { value }) };
     }
     default:
-      return mistake;
+      return violation;
   }
 }
 
-function unprovenOrder({ trails }: IndexedGame, { by, seq, n, value }: Claimed): UnprovenOrder {
+/** What an officer had to go on when they proposed. */
+function groundsOf(game: IndexedGame, violation: Violation, { from, n }: AcceptLetter): Partial<Slip> {
+  const { rule, seq } = violation;
+  const held = promisesHeld(game, { seat: from, seq }, n);
+  if (rule === 'O3' || rule === 'O4') return { ignored: reportsIn(held)[0] };
+  if (rule !== 'O1' && rule !== 'O2') return {};
+  const began = game.ballots.find((one) => one.n === n && one.officer === from)?.seq ?? seq;
+  const hasStale = game.trails.some(
+    ({ letter, arrived = 0 }) =>
+      letter.kind === 'promise' &&
+      letter.to === from &&
+      began < arrived &&
+      arrived < seq &&
+      held.every((one) => one.letter.from !== letter.from),
+  );
+  return { promises: held.length, hasStale, hasCopy: repliedTwice(game, violation, 'promise', { n }) };
+}
+
+function unprovenClaim(game: IndexedGame, { by, seq, n, value }: Claimed): UnprovenClaim {
+  const { trails, votes, fort, index } = game;
   const held = trails
     .filter((trail) => trail.letter.to === by && arrivedBy(trail, seq) && voteIn(trail.letter)?.value === value)
     .map(({ letter }) => letter);
   const pair = { n, value };
+  const written = held.flatMap((letter) => (samePair(voteIn(letter), pair) ? letter.from : []));
+  const tentmate = index.header.tent === 'shared' ? acceptorOf(armyOf(by)) : null;
+  const watched = votes.filter((vote) => vote.seat === tentmate && vote.seq < seq && samePair(vote, pair));
   return {
     pair,
-    shown: new Set(held.filter((letter) => samePair(voteIn(letter), pair)).map(({ from }) => from)).size,
+    shown: new Set([...written, ...watched.map(({ seat }) => seat)]).size,
     numbers: [...new Set(held.flatMap((letter) => voteIn(letter)?.n ?? []))].sort((a, b) => a - b),
-    isRefused: !trails.some(({ letter, sent }) => letter.kind === 'announce' && sent === seq + 1),
+    isRefused: fort !== null && !trails.some(({ letter, sent }) => letter.kind === 'announce' && sent === seq + 1),
   };
-}
-
-function highestReport({ ballots }: IndexedGame, { by, seq }: Mistake, n: number): Mistake['ignored'] {
-  return ballots
-    .find((one) => one.n === n && one.officer === by)
-    ?.trails.filter((trail) => arrivedBy(trail, seq))
-    .flatMap(({ letter, sent }) =>
-      letter.kind === 'promise' && letter.accepted ? { seat: letter.from, seq: sent, pair: letter.accepted } : [],
-    )
-    .sort((a, b) => b.pair.n - a.pair.n)[0];
 }
 
 /** It takes two letters under one number to break O5 or O6. This finds what the first one said. */
 function clashOf(
   { ballots, tonight, index: { header } }: IndexedGame,
-  { rule }: Mistake,
+  { rule }: Violation,
   letter: Letter,
-): Pick<Mistake, 'reuse' | 'switched'> {
+): Pick<Slip, 'reuse' | 'switched'> {
   if (letter.kind === 'announce') return {};
   const { n, from } = letter;
   if (rule === 'O5' && letter.kind === 'accept') {
@@ -170,7 +196,7 @@ function officersIn(header: SessionIndex['header']): readonly Proposer[] {
 /** Whether one general's reply reached the officer twice before the mistake: as a copy, or as the answer to one. */
 function repliedTwice(
   { index }: IndexedGame,
-  { by, seq }: Mistake,
+  { by, seq }: Violation,
   kind: 'promise' | 'accepted',
   about: { readonly n?: number; readonly value?: string },
 ): boolean {

@@ -1,21 +1,14 @@
 /** The moments of a game of Paxos that explain it: its cause, and the turning points that dawn and the replay show. */
 import { armyOf, type Seat } from '#shared/engine/game/seats.ts';
 import { MAX_TURNING_POINTS, turningPoints, type MoveRef } from '#shared/engine/replay/account.ts';
+import type { GradedMoves } from '#shared/engine/replay/diagnosis.ts';
 import { deliveryFailure, lastRedCapture, raidsIn, type Trail } from '#shared/engine/replay/letter-trails.ts';
-import type { Violation } from '../finding.ts';
 import type { ChosenPair } from '../judge/verdict.ts';
 import { samePair, type Letter, type Pair } from '../letters.ts';
 import { ballotFor, firstProof, nthProof, votesFor, type Ballot, type IndexedGame, type Proof } from './ballots.ts';
-import {
-  falseNews,
-  lastUnsafeBehind,
-  outbidRoundsIn,
-  whyUndecided,
-  whyUnheard,
-  type Outbid,
-  type StallReason,
-} from './cause.ts';
-import type { Mistake } from './mistakes.ts';
+import type { BrokenLink } from './links.ts';
+import type { Mistake, Slip } from './mistakes.ts';
+import { outbidRoundsIn, whyUndecided, whyUnheard, type Outbid, type StallReason } from './stalls.ts';
 import { isReplyToVanguard } from '../play/fort-game.ts';
 
 /** `letters` are those that the moment is about. */
@@ -35,8 +28,9 @@ export type TurningPoint = { readonly seq: number; readonly letters: readonly Le
       readonly reports: readonly MoveRef[];
     }
   | { readonly type: 'mistake'; readonly mistake: Mistake }
-  /** `forgot`: the first wrong answer from a notebook that the rain erased. */
-  | { readonly type: 'rain' | 'forgot' | 'raid'; readonly seat: Seat }
+  /** An honest answer from a notebook that a mistake or the rain had spoilt. */
+  | { readonly type: 'sequel'; readonly slip: Slip }
+  | { readonly type: 'rain' | 'raid'; readonly seat: Seat }
   | { readonly type: 'stall'; readonly stall: StallReason }
   /** `arrived` is used only in a game whose letters are all announcements. */
   | { readonly type: 'copied' | 'arrived'; readonly trail: Trail<Letter> }
@@ -49,17 +43,14 @@ interface Moments {
 
 export function keyMomentsIn(
   game: IndexedGame,
-  mistakes: readonly Mistake[],
+  { mistakes, rain, failure }: GradedMoves<Mistake> & { readonly failure: { links: readonly BrokenLink[] } | null },
   { won, isFought }: { readonly won: boolean; readonly isFought: boolean },
 ): Moments {
   const { verdict, tonight: ballots, index } = game;
   if (index.header.letters === 'announcements') {
     return { cause: [], points: turningPoints([], crossings(game).toReversed()) };
   }
-  const pointOf = ({ seq, by, world }: Violation): readonly TurningPoint[] =>
-    world === true
-      ? [{ type: 'rain', seq, letters: [], seat: by as Seat }]
-      : mistakes.filter((one) => one.seq === seq || one.sequels.some((later) => later.seq === seq)).map(erred);
+  const causes = failure?.links.flatMap(({ cause, slip }) => faultAndSequel(cause, slip)) ?? [];
   // A turning point that is also a mistake is shown as the mistake.
   const blamed = (point: TurningPoint): TurningPoint => {
     const mistake =
@@ -74,10 +65,10 @@ export function keyMomentsIn(
   const outbid = outbidRoundsIn(game).filter(({ seq }) => seq < (choices[0]?.seq ?? Infinity));
   // A game with competing officers gets more turning points.
   const wanted = new Set(ballots.map(({ officer }) => officer)).size > 1 ? MAX_TURNING_POINTS : undefined;
-  const setUp = [...rainIn(game), ...mistakes.slice(0, MAX_TURNING_POINTS).flatMap((one) => firstValue(game, one))];
+  const rains = rain.slice(0, 1).flatMap((one) => faultAndSequel(one, one.sequels[0] ?? one));
+  const setUp = [...rains, ...mistakes.slice(0, MAX_TURNING_POINTS).flatMap((one) => firstValue(game, one))];
   if (verdict.outcome === 'broken') {
-    const behind = choices.slice(1).flatMap((pair) => lastUnsafeBehind(game, pair) ?? []);
-    const decisive = [...chosen, ...[...verdict.blame, ...behind].flatMap(pointOf), ...raids];
+    const decisive = [...chosen, ...causes, ...raids];
     const others = [
       ...setUp,
       ...proposals.toReversed(),
@@ -88,20 +79,19 @@ export function keyMomentsIn(
     return { cause: [], points: turningPoints(decisive, others, wanted).map(blamed) };
   }
 
-  const lie = falseNews(game);
   const stalls = (verdict.outcome === 'undecided' ? whyUndecided(game) : isFought ? whyUnheard(game) : [])
     .map(stalled)
     // A late letter is shown after the last event, because only then is it known to be late.
     .map((one): TurningPoint =>
       one.stall.type === 'late' ? { ...one, seq: index.seqs.at(-1) ?? 0, result: true } : one,
     );
-  const troubles = [...(lie === null ? [] : pointOf(lie)), ...stalls];
   const proof = firstProof(game);
   const settled = won ? settlement(game) : [];
   const decisive = [
     ...chosen,
+    ...causes,
     // Skip a duel, which its refusals already show, and `unasked`, which has no event to show.
-    ...troubles.filter((one) => one.type !== 'stall' || (one.stall.type !== 'duel' && one.stall.type !== 'unasked')),
+    ...stalls.filter((one) => one.type !== 'stall' || (one.stall.type !== 'duel' && one.stall.type !== 'unasked')),
     ...(['unsafe', 'belief'] as const)
       .flatMap((kind) => mistakes.find(({ severity }) => severity === kind) ?? [])
       .map(erred),
@@ -132,8 +122,8 @@ export function keyMomentsIn(
     wanted,
   ).map(blamed);
   // A failure is explained from its main reason, and a success in game order.
-  if (!won) return { cause: troubles.length > 0 ? troubles : chosen, points };
-  return { cause: [...settled, ...chosen, ...troubles].slice(-2).sort((a, b) => a.seq - b.seq), points };
+  if (!won) return { cause: stalls.length > 0 ? stalls : chosen, points };
+  return { cause: [...settled, ...chosen, ...stalls].slice(-2).sort((a, b) => a.seq - b.seq), points };
 }
 
 /** A limit that a scene reaches only if its players write many letters of their own. */
@@ -250,11 +240,12 @@ function firstValue(game: IndexedGame, { switched }: Mistake): readonly TurningP
   return switched === undefined ? [] : proposal(ballotFor(game, { n: switched.n, value: switched.before }));
 }
 
-function rainIn({ verdict }: IndexedGame): readonly TurningPoint[] {
-  return [true, false].flatMap((isRoot): TurningPoint[] => {
-    const first = verdict.violations.find(({ world, root }) => world === true && root === isRoot);
-    return first ? [{ type: isRoot ? 'rain' : 'forgot', seq: first.seq, letters: [], seat: first.by as Seat }] : [];
-  });
+/** A mistake or a rain, and the later answer that it spoilt, if `slip` is one. */
+function faultAndSequel(fault: Mistake, slip: Slip): readonly TurningPoint[] {
+  const { seq, by, world } = fault;
+  const first: TurningPoint = world ? { type: 'rain', seq, letters: [], seat: by as Seat } : erred(fault);
+  if (slip.seq === seq) return [first];
+  return [first, { type: 'sequel', seq: slip.seq, letters: slip.letter ? [slip.letter] : [], slip }];
 }
 
 function choice(game: IndexedGame, pair: ChosenPair): TurningPoint {

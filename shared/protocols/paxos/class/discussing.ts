@@ -74,27 +74,15 @@ function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Mov
 }
 
 function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verdict): AgreementFailure | null {
-  // Indexing the record is costly, and is needed only to find the time that an unproven announcement named.
-  const hasFalseNews = verdict.outcome !== 'broken' && verdict.violations.some(({ rule }) => rule === 'O8');
-  const index = hasFalseNews ? sessionIndexOf({ header, events }) : null;
-  const { outcome, blame, armies, mistakes } = accountOf(verdict, index);
-  if (outcome === 'broken') {
-    const causes = blame.map(({ seq, by, rule, world }) => ({ seq, seat: by as Seat, rule: world ? null : rule }));
-    return { kind: 'split', causes };
-  }
-  if (isStopped({ header, events }, verdict)) return null;
-  const orders = events.filter((event) => event.type === 'ordered');
-  const causes = armies.flatMap(({ army, value, basis }): AgreementFailure['causes'] => {
-    const order = orders.findLast((one) => one.army === army);
-    if (value === null || order === undefined) return [];
-    if (armies.some((other) => other.army !== army && other.value === value)) return [];
-    if (basis === 'guess') return [{ seq: order.seq, seat: order.by, rule: 'X1' }];
-    // An army that trusted an unproven announcement isn't to blame.
-    const news = mistakes.find((one) => one.value === value && [one, ...one.sequels].some(({ rule }) => rule === 'O8'));
-    if (news !== undefined) return [{ seq: news.seq, seat: news.by as Seat, rule: news.rule }];
-    return wasCutShort({ header, events }) ? [] : [{ seq: order.seq, seat: order.by, rule: null }];
-  });
-  return causes.length === 0 ? null : { kind: 'alone', causes };
+  const { failure } = accountOf(verdict, sessionIndexOf({ header, events }));
+  if (failure === null) return null;
+  const causes = failure.causes.map(({ seq, by, rule, world }) => ({
+    seq,
+    seat: by as Seat,
+    rule: world ? null : rule,
+  }));
+  if (failure.kind === 'split') return { kind: 'split', causes };
+  return { kind: 'alone', causes: causes.length > 0 ? causes : [{ seq: failure.seq, seat: failure.seat, rule: null }] };
 }
 
 /**

@@ -6,7 +6,7 @@ import { nearestRightAnswer, toReply } from '../answer.ts';
 import type { Answered, ProtocolEvent, Sent } from '../events.ts';
 import type { Finding } from '../finding.ts';
 import { voteOf } from '../general-rules.ts';
-import type { RuleId } from '../rules.ts';
+import { MISREPORTS, type RuleId } from '../rules.ts';
 import { valueSent } from '../proposer-state.ts';
 import { isRequest } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
@@ -68,12 +68,17 @@ export const UNREPAIRED_RULES: ReadonlySet<string> = new Set(
   Object.entries(MENDED).flatMap(([rule, mended]) => (mended ? [] : [rule])),
 );
 
+/** Rules whose ids tell apart only what the player held. Other letters change the id, but it is still the same mistake. */
+const ALIKE: readonly (readonly RuleId[])[] = [['O1', 'O2', 'O3', 'O4'], MISREPORTS];
+
+const kindOf = ({ rule }: Finding): RuleId => ALIKE.find((rules) => rules.includes(rule))?.[0] ?? rule;
+
 /** Whether the act is still possible, and has no violation that it didn't have in the recorded game. */
 function staysRight(referee: Referee, event: ProtocolEvent, before: readonly Finding[]): boolean {
   if (paxosImpossibility(referee.messages, event) !== null) return false;
   // A consequence that has become a root counts as new, because the wrong notebook that explained it is gone.
   const isAsBefore = (now: Finding) =>
-    before.some(({ rule, root, severity }) => rule === now.rule && root === now.root && severity === now.severity);
+    before.some((then) => kindOf(then) === kindOf(now) && then.root === now.root && then.severity === now.severity);
   return findingsOnAct(referee, event).every((now) => UNREPAIRED_RULES.has(now.rule) || isAsBefore(now));
 }
 

@@ -1,7 +1,8 @@
 /** The account of a night. It combines the ordinary accounts of its forts, and adds only what spans several forts. */
 import { seatsOf } from '#shared/engine/game/seats.ts';
 import type { FortStatus } from '../judge/battle.ts';
-import { partiesIn, seatingAt, type Account, type Mistake, type MoveRef } from '#shared/engine/replay/account.ts';
+import { partiesIn, seatingAt, type Account, type MoveRef } from '#shared/engine/replay/account.ts';
+import { inGameOrder, type Mistake } from '#shared/engine/replay/diagnosis.ts';
 import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 import * as Paxos from '../account/account.ts';
 import { analyseGame, type IndexedGame } from '../account/ballots.ts';
@@ -82,11 +83,14 @@ export function nightAccountOf(verdict: MarchVerdict, index: SessionIndex | null
     if (of.seat === treason?.seat) deeds.push({ type: 'unmasked', ...by, fort: null });
   }
 
-  const gathered = <V extends { readonly seq: number }>(pick: (fort: FortAccount) => readonly V[]): readonly V[] =>
-    forts.flatMap((fort) => renumbered(fort, pick(fort))).sort((a, b) => a.seq - b.seq);
-  const mistakes = gathered((fort) =>
-    fort.account.mistakes.map((one) => ({ ...one, sequels: renumbered(fort, one.sequels) })),
+  const gathered = (pick: (account: Paxos.Account) => readonly Mistake[]): readonly Mistake[] =>
+    inGameOrder(forts.flatMap((fort) => renumbered(fort, pick(fort.account))));
+  const mistakes = byEnvelope(
+    gathered((account) => account.mistakes),
+    verdict,
   );
+  const rain = gathered((account) => account.rain);
+  const splits = gathered(({ failure }) => (failure?.kind === 'split' ? failure.causes : []));
   const parties = partiesIn(index, []);
   // The vanguard's moves are attributed to no player.
   const vanguard = record ? seatsOf(table.armies).map((seat) => ({ seat, seq: 0, player: null })) : [];
@@ -110,10 +114,11 @@ export function nightAccountOf(verdict: MarchVerdict, index: SessionIndex | null
     cutShort: record && edition ? cutShortIn(record, verdict) : null,
     longLetters: record && isLong ? summariseLongLetters(games, armies) : null,
     citadel: forts.slice(0, taken).find(({ number }) => fortOwner(table, number) === null)?.taker ?? null,
-    mistakes: byEnvelope(mistakes, verdict),
-    safeMoves: gathered(({ account }) => account.safeMoves),
-    rain: gathered(({ account }) => account.rain),
-    blame: gathered(({ account }) => account.blame),
+    mistakes,
+    slowMoves: gathered((account) => account.slowMoves),
+    safeMoves: gathered((account) => account.safeMoves),
+    rain,
+    failure: outcome === 'broken' ? { kind: 'split', seq: splits.at(-1)?.seq ?? 0, causes: splits } : null,
     catches: forts.flatMap(({ account }) => account.catches),
     seatings: [...vanguard, ...parties.seatings],
     isCommanded: true,
@@ -134,8 +139,10 @@ function isPlayedByBots(events: readonly MarchEvent[], parties: Pick<Account, 's
 const firstSeq = (events: readonly MarchEvent[], type: MarchEvent['type']): number =>
   events.find((event) => event.type === type)?.seq ?? 0;
 
-const renumbered = <V extends { readonly seq: number }>({ seqs }: FortAccount, faults: readonly V[]): readonly V[] =>
-  faults.map((one) => ({ ...one, seq: seqs.get(one.seq) ?? 0 }));
+function renumbered({ seqs }: FortAccount, moves: readonly Mistake[]): readonly Mistake[] {
+  const inNight = <V extends { readonly seq: number }>(one: V): V => ({ ...one, seq: seqs.get(one.seq) ?? 0 });
+  return moves.map((one) => ({ ...inNight(one), sequels: one.sequels.map(inNight) }));
+}
 
 /** The verdict lists each violation under both numberings, so this needs no record. */
 function violationSeqs({ forts, violations }: MarchVerdict, fort: number): FortAccount['seqs'] {

@@ -3,7 +3,7 @@ import type { Proposer, Seat } from '#shared/engine/game/seats.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import type { Account } from '../account/account.ts';
 import type { IndexedGame } from '../account/ballots.ts';
-import { outbidRoundsIn } from '../account/cause.ts';
+import { outbidRoundsIn } from '../account/stalls.ts';
 import { envelopeOf, type MarchEvent } from './events.ts';
 import { longLetterRounds } from './long-letters.ts';
 

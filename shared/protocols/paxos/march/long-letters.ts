@@ -1,7 +1,7 @@
 /** Summarises a night's long letters: who led at which fort, how many letters that saved, and who was outbid. */
 import { quorumOf } from '#shared/engine/game/seats.ts';
 import type { Ballot, IndexedGame } from '../account/ballots.ts';
-import { outbidRoundsIn } from '../account/cause.ts';
+import { outbidRoundsIn } from '../account/stalls.ts';
 import { envelopeOf } from './events.ts';
 import { isLongLetterPage, type FortMove } from '../play/fort-game.ts';
 

@@ -2,7 +2,7 @@
 import type { Proposer, Seat } from '#shared/engine/game/seats.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import type { Ballot, IndexedGame } from '../account/ballots.ts';
-import { isLastMinute, outbidRoundsIn, raidStallOf } from '../account/cause.ts';
+import { isLastMinute, outbidRoundsIn, raidStallOf } from '../account/stalls.ts';
 import type { MarchEvent } from './events.ts';
 import type { FortMove } from '../play/fort-game.ts';
 import { fortOwner } from './header.ts';

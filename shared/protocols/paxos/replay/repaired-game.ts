@@ -4,7 +4,9 @@ import { isDelivered } from '#shared/engine/game/message-log.ts';
 import { acceptorOf, proposerOf, type Seat } from '#shared/engine/game/seats.ts';
 import { withCorrected } from '#shared/engine/replay/corrected-record.ts';
 import type { Claimed, Ordered, ProtocolEvent } from '../events.ts';
+import { unprovenOrders } from '../judge/battle.ts';
 import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
+import { review } from '../judge/review.ts';
 import { canProve, believedTime } from '../knowledge.ts';
 import { samePair, voteIn } from '../letters.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
@@ -20,13 +22,12 @@ export function repairedGame({ header, events }: SessionRecord, seqs: ReadonlySe
   const repaired = new Map(
     repairGame(header, protocol, findingsAsPlayed(header, protocol), seqs).events.map((one) => [one.seq, one]),
   );
-  const before = newReferee(header);
+  const guesses = new Set(unprovenOrders(review(header, protocol).referee).map(({ seq }) => seq));
   const now = newReferee(header);
   const corrected: ProtocolEvent[] = [];
   for (const event of protocol) {
-    const lostGrounds = event.type === 'ordered' && isGrounded(before, event) && !isGrounded(now, event);
+    const lostGrounds = event.type === 'ordered' && !guesses.has(event.seq) && !isGrounded(now, event);
     const again = (lostGrounds ? undefined : repaired.get(event.seq)) ?? restated(now, event);
-    advance(before, event);
     // Repairing a rain event means leaving it out.
     if (again === null || (isRain(event) && seqs.has(event.seq))) continue;
     advance(now, again);

@@ -168,7 +168,8 @@ function chargesOf(account: NightAccount, stories: readonly FortSummary[], voice
         const pages = taps.flatMap(({ sequels }) => sequels);
         const where = voice.forts([fort.number, ...pages.flatMap(({ seq }) => fortOf.get(seq) ?? [])]);
         const what = sentences([charge.words, ...rescueWords(fort, charge, voice)]);
-        const isBlamed = charge.isBlamed || pages.some(({ seq }) => account.blame.some((one) => one.seq === seq));
+        const isBlamed =
+          charge.isBlamed || pages.some(({ seq }) => account.failure?.causes.some((one) => one.seq === seq));
         return seqs.length === 0 ? [] : [{ ...charge, seqs, isBlamed, words: m.march_at({ fort: where, what }) }];
       }),
     )
@@ -177,7 +178,7 @@ function chargesOf(account: NightAccount, stories: readonly FortSummary[], voice
 
 /** What became of a fort after the armies had refused an order. */
 function rescueWords({ account, taker, seqs }: FortAccount, charge: RuleCharge, voice: NightVoice): readonly string[] {
-  const refused = account.mistakes.find(({ seq, order }) => seq === charge.seqs[0] && order?.isRefused);
+  const refused = account.mistakes.find(({ seq, claim }) => seq === charge.seqs[0] && claim?.isRefused);
   if (refused === undefined || taker === null || taker.seq < (seqs.get(refused.seq) ?? 0)) return [];
   const say = taker.seat === refused.by ? m.march_dawn_retook : m.march_dawn_rescued;
   return [voice.sentence(say({ who: voice.who(taker) }))];

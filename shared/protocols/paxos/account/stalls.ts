@@ -1,5 +1,4 @@
-/** Why a game of Paxos fell short: the move that broke agreement, or what stalled it. */
-import type { RecordEvent } from '#shared/engine/game/record.ts';
+/** What stalled a game of Paxos: why no time was chosen, or why some armies never heard of it. */
 import { armyOf, seatsOf, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
 import {
   exchangeFailure,
@@ -8,99 +7,9 @@ import {
   type FailedLetter,
   type Trail,
 } from '#shared/engine/replay/letter-trails.ts';
-import type { ProtocolEvent } from '../events.ts';
-import type { Violation } from '../finding.ts';
-import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
 import type { Verdict } from '../judge/verdict.ts';
-import { samePair, type Letter, type Pair } from '../letters.ts';
-import { isProtocolEvent } from '../play/record.ts';
-import { MISREPORTS } from '../rules.ts';
+import type { Letter } from '../letters.ts';
 import { ballotFor, firstProof, votesFor, type Ballot, type IndexedGame } from './ballots.ts';
-
-/** The right move in place of the blamed one. */
-type Instead =
-  | { readonly type: 'enclose'; readonly pair: Pair }
-  | { readonly type: 'write-vote'; readonly pair: Pair }
-  | { readonly type: 'write-promise'; readonly n: number }
-  | { readonly type: 'reject'; readonly n: number }
-  | { readonly type: 'propose'; readonly value: string }
-  | { readonly type: 'wait' }
-  | { readonly type: 'keep-rule' };
-
-export interface BlameRepair {
-  readonly instead: Instead;
-  /** Another officer who would then have proposed a different time. */
-  readonly effect: { readonly officer: Proposer; readonly value: string; readonly seq: number } | null;
-}
-
-/** Replays the game with the blamed move repaired, as the judge did to find it. */
-export function repairBlamedMove({ index: { header, events } }: IndexedGame, blamed: Violation): BlameRepair {
-  const played = (events as readonly RecordEvent[]).filter(isProtocolEvent);
-  const repaired = repairGame(header, played, findingsAsPlayed(header, played), new Set([blamed.seq])).events;
-  const now = new Map(repaired.map((event) => [event.seq, event]));
-  const [effect = null] = played.flatMap((was) => {
-    const before = proposalIn(was);
-    const after = proposalIn(now.get(was.seq));
-    const differs = before !== null && after !== null && before.value !== after.value && after.from !== blamed.by;
-    return differs ? [{ officer: after.from, value: after.value, seq: was.seq }] : [];
-  });
-  const was = played.find(({ seq }) => seq === blamed.seq);
-  return { instead: insteadOf(blamed, was, now.get(blamed.seq)), effect };
-}
-
-const proposalIn = (event: ProtocolEvent | undefined) =>
-  event?.type === 'sent' && event.letter.kind === 'accept' ? event.letter : null;
-
-function insteadOf({ rule }: Violation, was: ProtocolEvent | undefined, now: ProtocolEvent | undefined): Instead {
-  const proposal = proposalIn(now);
-  if (proposal !== null) return { type: 'propose', value: proposal.value };
-  if (rule === 'O1' || rule === 'O2') return { type: 'wait' };
-  if (was?.type !== 'answered' || now?.type !== 'answered') return { type: 'keep-rule' };
-  const { reply, notebook } = now;
-  if (reply?.kind === 'reject' && was.reply?.kind !== 'reject') return { type: 'reject', n: reply.n };
-  if (reply?.kind === 'promise' && was.reply?.kind === 'promise' && !samePair(reply.accepted, was.reply.accepted)) {
-    return reply.accepted === null ? { type: 'keep-rule' } : { type: 'enclose', pair: reply.accepted };
-  }
-  if (notebook.accepted !== null && !samePair(notebook.accepted, was.notebook.accepted)) {
-    return { type: 'write-vote', pair: notebook.accepted };
-  }
-  return notebook.promised > was.notebook.promised
-    ? { type: 'write-promise', n: notebook.promised }
-    : { type: 'keep-rule' };
-}
-
-/** The last unsafe move that a pair's round relied on. If there is none, the unsafe move behind the time that the round adopted. */
-export function lastUnsafeBehind(game: IndexedGame, pair: Pair): Violation | undefined {
-  const ballot = ballotFor(game, pair);
-  if (ballot === undefined) return undefined;
-  const { promises, proposal } = ballot;
-  const moves = [...promises.map(({ sent }) => sent), proposal?.seq, ...votesFor(game, pair).map(({ seq }) => seq)];
-  const slip = game.verdict.violations.findLast(
-    ({ seq, severity, world }) => severity === 'unsafe' && world !== true && moves.includes(seq),
-  );
-  return slip ?? taintedProposals(game).find((one) => samePair(one.pair, pair))?.mistake;
-}
-
-/** The proposals that rest on an unsafe move: the proposal itself, a promise that it relied on, or an earlier such proposal. */
-export function taintedProposals({
-  ballots,
-  verdict,
-}: IndexedGame): readonly { readonly pair: Pair; readonly mistake: Violation }[] {
-  const unsafe = verdict.violations.filter(({ severity, world }) => severity === 'unsafe' && world !== true);
-  const bySeq = new Map(unsafe.map((one) => [one.seq, one]));
-  const tainted: { readonly pair: Pair; readonly mistake: Violation }[] = [];
-  for (const { n, proposal, promises, report } of ballots) {
-    if (proposal === null) continue;
-    // A promise shaped the proposal only if it reported wrongly.
-    const [misreport] = promises
-      .flatMap(({ sent }) => bySeq.get(sent) ?? [])
-      .filter(({ rule }) => MISREPORTS.includes(rule));
-    const inherited = tainted.find(({ pair }) => samePair(pair, report?.letter.accepted ?? null))?.mistake;
-    const mistake = bySeq.get(proposal.seq) ?? misreport ?? inherited;
-    if (mistake !== undefined) tainted.push({ pair: { n, value: proposal.value }, mistake });
-  }
-  return tainted;
-}
 
 export type StallReason =
   | FailedLetter<Letter>
@@ -284,15 +193,4 @@ export function whyUnheard(game: IndexedGame): readonly StallReason[] {
 export function unawareArmies({ battle: { armies }, knows, told }: Verdict): readonly number[] {
   const aware = seatsOf(armies.length).flatMap((seat) => ((knows[seat] ?? told[seat]) ? [armyOf(seat)] : []));
   return armies.map(({ army }) => army).filter((army) => !aware.includes(army));
-}
-
-/** An announcement without proof of a time that was never chosen, which an army believed. */
-export function falseNews({ verdict, trails }: IndexedGame): Violation | null {
-  const { violations, chosen, battle } = verdict;
-  for (const slip of violations.filter(({ rule }) => rule === 'O8')) {
-    const letter = trails.find(({ sent }) => sent === slip.seq)?.letter;
-    if (letter?.kind !== 'announce' || chosen.some(({ value }) => value === letter.value)) continue;
-    if (battle.armies.some(({ value, justified }) => value === letter.value && justified)) return slip;
-  }
-  return null;
 }

@@ -1,0 +1,138 @@
+/** Why two times were chosen: the place at which the proof of Paxos's safety first fails (SPEC.md, "The cause of a split"). */
+import type { RecordEvent } from '#shared/engine/game/record.ts';
+import { smallestSubset } from '#shared/engine/judge/smallest-subset.ts';
+import type { MoveRef } from '#shared/engine/replay/account.ts';
+import {
+  faultsIn,
+  inGameOrder,
+  seqsOf,
+  soleSuspect,
+  type Failure,
+  type GradedMoves,
+} from '#shared/engine/replay/diagnosis.ts';
+import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
+import type { ChosenPair, Verdict } from '../judge/verdict.ts';
+import { samePair, type Pair } from '../letters.ts';
+import { isProtocolEvent } from '../play/record.ts';
+import type { Referee } from '../referee.ts';
+import { promisesHeld, reportsIn, type IndexedGame } from './ballots.ts';
+import { brokenLinksIn, tracedTo, type BrokenLink } from './links.ts';
+import type { Mistake } from './mistakes.ts';
+
+/** A proposal, and the move that first sent it. */
+export interface Proposal extends Pair, MoveRef {}
+
+export interface Split extends Failure<Mistake> {
+  readonly kind: 'split';
+  /** Of the proposals that were chosen by then, the lowest-numbered, which every later round had to keep. */
+  readonly kept: ChosenPair;
+  /** The lowest-numbered of them with another time. */
+  readonly rival: ChosenPair;
+  /** Where the proof fails: `rival`, or the earlier proposal that reports carried into it. Null without the record. */
+  readonly stray: Proposal | null;
+  readonly links: readonly BrokenLink[];
+}
+
+/** The budget of events for all replays together. A class's games need far fewer. */
+const MAX_EVENTS = 200_000;
+
+/** `game` is null without the record. Null if agreement held. */
+export function splitIn({ chosen }: Verdict, game: IndexedGame | null, graded: GradedMoves<Mistake>): Split | null {
+  const seq = chosen.find(({ value }) => value !== chosen[0]?.value)?.seq ?? 0;
+  const choices = chosen.filter((one) => one.seq <= seq).sort((a, b) => a.n - b.n);
+  const [kept] = choices;
+  const rival = choices.find(({ value }) => value !== kept?.value);
+  if (kept === undefined || rival === undefined) return null;
+  const broken = brokenLinksIn(graded).filter(({ slip }) => slip.seq <= seq && slip.severity === 'unsafe');
+  const split = { kind: 'split', seq, kept, rival } as const;
+  const lineage = game === null ? [] : lineageOf(game, rival, kept);
+  const stray = lineage.at(-1);
+  if (game === null || stray === undefined)
+    return { ...split, stray: null, ...tracedTo(soleSuspect(graded, seq), broken) };
+
+  const linksOf = (proposal: Proposal): readonly BrokenLink[] =>
+    broken
+      .filter(isLinkOf(game, proposal, kept))
+      .map((one) => (one.link === 'promises-kept' ? { ...one, promised: proposal.n } : one));
+  const causesOf = (links: readonly BrokenLink[]) => inGameOrder(links.map(({ cause }) => cause));
+  const suspects = {
+    stray: causesOf(linksOf(stray)),
+    lineage: causesOf(lineage.flatMap(linksOf)),
+    all: faultsIn(graded).filter((one) => one.seq <= seq && one.severity === 'unsafe'),
+  };
+  const causes = causesAmong(suspects, game, { ...split, choices, stray });
+  return { ...split, stray, ...tracedTo(causes, [...lineage.toReversed().flatMap(linksOf), ...broken]) };
+}
+
+/** The proposal of a pair, followed by the one whose report led its officer away from the `kept` time, and so on. */
+function lineageOf(game: IndexedGame, pair: Pair, kept: Pair): readonly Proposal[] {
+  const lineage: Proposal[] = [];
+  let next = proposalOf(game, pair);
+  while (next !== undefined) {
+    const { n, value, seq } = next;
+    lineage.push(next);
+    const reports = n === kept.n ? [] : reportsIn(promisesHeld(game, next, n)).filter((one) => one.pair.n >= kept.n);
+    const report = reports.find((one) => one.pair.value === value) ?? reports[0];
+    const source = report && report.pair.value !== kept.value ? proposalOf(game, report.pair) : undefined;
+    // An invented report may name a proposal that was made only later.
+    next = source && source.seq < seq ? source : undefined;
+  }
+  return lineage;
+}
+
+function proposalOf({ trails }: IndexedGame, pair: Pair): Proposal | undefined {
+  const first = trails.find(({ letter }) => letter.kind === 'accept' && samePair(letter, pair));
+  return first && { n: pair.n, value: pair.value, seat: first.letter.from, seq: first.sent };
+}
+
+/** Selects the links that should have kept this proposal from having another time than `kept`. */
+function isLinkOf(game: IndexedGame, proposal: Proposal, kept: Pair): (link: BrokenLink) => boolean {
+  const promises = promisesHeld(game, proposal, proposal.n);
+  return ({ link, slip: { seq, by, letter, request } }) => {
+    if (proposal.n === kept.n) {
+      const about = request ?? letter;
+      return (
+        about !== undefined && 'n' in about && about.n === kept.n && ['one-time', 'enough-promises'].includes(link)
+      );
+    }
+    if (link === 'true-reports') return promises.some(({ sent }) => sent === seq);
+    if (link !== 'promises-kept') return seq === proposal.seq;
+    const isKept = request?.kind === 'accept' && samePair(request, kept);
+    return isKept && promises.some((promise) => promise.letter.from === by && promise.sent < seq);
+  };
+}
+
+/**
+ * Of the stray proposal's broken links, takes those that made a difference. If correcting them still leaves the split, it adds the
+ * fewest others that it takes, preferably from the rounds that carried the stray time on.
+ */
+function causesAmong(
+  suspects: Readonly<Record<'stray' | 'lineage' | 'all', readonly Mistake[]>>,
+  { index: { header, events } }: IndexedGame,
+  split: Pick<Split, 'seq' | 'kept'> & { readonly choices: readonly Pair[]; readonly stray: Pair },
+): readonly Mistake[] {
+  const { seq, kept, choices, stray } = split;
+  const past = (events as readonly RecordEvent[]).filter(isProtocolEvent).filter((one) => one.seq <= seq);
+  const played = findingsAsPlayed(header, past);
+  const tries = Math.ceil(MAX_EVENTS / past.length);
+  const without = (moves: readonly Mistake[]): Referee => repairGame(header, past, played, seqsOf(moves)).referee;
+
+  function preventsSplit(moves: readonly Mistake[]): boolean {
+    const chosen = without(moves).chosen.filter(({ n }) => choices.some((one) => one.n === n));
+    return chosen.every(({ value }) => value === chosen[0]?.value);
+  }
+  function preventsStraying(moves: readonly Mistake[]): boolean {
+    const { chosen, proposed } = without(moves);
+    const times = [...(proposed.get(stray.n) ?? [])];
+    return chosen.every(({ n, value }) => n !== kept.n || times.every((time) => time === value));
+  }
+
+  const first = [
+    ...smallestSubset(suspects.stray, preventsStraying, tries),
+    ...suspects.stray.slice(0, tries).filter((one) => preventsStraying([one]) || preventsSplit([one])),
+  ];
+  if (preventsSplit(first)) return inGameOrder(first);
+  const isEnough = (more: readonly Mistake[]): boolean => preventsSplit([...first, ...more]);
+  const others = isEnough(suspects.lineage) ? suspects.lineage : suspects.all;
+  return inGameOrder([...first, ...smallestSubset(others, isEnough, tries)]);
+}
