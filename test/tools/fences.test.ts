@@ -91,6 +91,10 @@ describe('oxlint reports APIs that older browsers lack', () => {
   });
 });
 
+test('oxlint keeps pages from reading a verdict’s violations', () => {
+  expect(about('client/undiagnosed.ts')).toContain('Read the diagnosis');
+});
+
 test('eslint rejects Node imports, and links without the base path, in Svelte components', () => {
   const { text } = output('eslint/bin/eslint.js', 'client/UsesNode.svelte', 'client/BareLinks.svelte');
   expect(text).toContain('also runs in a browser');

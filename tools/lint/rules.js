@@ -108,6 +108,12 @@ const NODE = {
   message: 'Not here: this code also runs in a browser.',
 };
 
+/** A page that read the verdict's own lists would decide for itself what a mistake is, or who is to blame. */
+const UNDIAGNOSED = ['violations', 'blame'].map((property) => ({
+  property,
+  message: 'Read the diagnosis in the game’s account instead.',
+}));
+
 /**
  * What the core and the page may use of their platform. layers.js says what they may import of each other.
  * @type {{ files: string[], rules: Rules }[]}
@@ -123,7 +129,7 @@ export const FENCES = [
   {
     files: ['client/**'],
     rules: {
-      'no-restricted-properties': ['error', ...TOO_NEW],
+      'no-restricted-properties': ['error', ...TOO_NEW, ...UNDIAGNOSED],
       'no-restricted-globals': ['error', ...TOO_NEW_GLOBALS],
     },
   },

@@ -1,8 +1,7 @@
 /** Builds library entries: the summary that is listed for each session, and the id under which it is stored. */
 import type { JudgedExtent } from '#shared/engine/judge/judge.ts';
-import type { Verdict } from '#shared/engine/game/verdict.ts';
+import { rulesBrokenIn, type Verdict } from '#shared/engine/game/verdict.ts';
 import { hasMove, timesIn } from '#shared/engine/game/record.ts';
-import { armyOf } from '#shared/engine/game/seats.ts';
 import type { PlayerLog } from '#shared/engine/replay/perspective.ts';
 import { gameLabelIn } from '#shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '#shared/wire/wire.ts';
@@ -33,7 +32,7 @@ export function recordEntry(id: string, text: string, { verdict, extent }: Judge
   const about = {
     codes,
     times: timesIn(text),
-    rules: distinct(verdict.violations.map(({ rule }) => rule)),
+    rules: rulesBrokenIn(verdict),
     size: text.length,
   };
   const { outcome, quadrant } = verdict;
@@ -52,9 +51,7 @@ export function ownLogEntry(
   const { header, seat, events } = log;
   const text = JSON.stringify(events);
   const body = { kind: 'own', log, verdict } as const;
-  const own = (verdict?.verdict.violations ?? []).filter(
-    ({ by, world }) => world !== true && (by === seat || by === `army ${armyOf(seat)}`),
-  );
+  const own = verdict ? rulesBrokenIn(verdict.verdict, seat) : [];
   return {
     card: {
       id: ownLogId(log),
@@ -69,7 +66,7 @@ export function ownLogEntry(
       about: {
         codes,
         times: timesIn(text),
-        rules: distinct([...mistakes, ...own.map(({ rule }) => rule)]),
+        rules: [...new Set([...mistakes, ...own])],
         size: text.length,
       },
     },
@@ -93,8 +90,6 @@ export function sessionOf({ id, seat }: Pick<SessionSummary, 'id' | 'seat'>): st
   const name = seat === null ? id : id.slice(0, -`.${seat}`.length);
   return name.replace(/~\d+$/, '');
 }
-
-const distinct = (rules: readonly string[]): readonly string[] => [...new Set(rules)];
 
 /** Reads what a stored game's text shows without judging it. Throws if the record's header is damaged. */
 export function previewOfBody(body: StoredBody): GamePreview {

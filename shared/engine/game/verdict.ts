@@ -1,6 +1,6 @@
 /** The parts of a verdict that all protocols share (SPEC.md, "The judge"). */
 import type { GameEvent } from './events.ts';
-import type { Seat } from './seats.ts';
+import { armyOf, type Seat } from './seats.ts';
 
 /**
  *  unsafe  can break the protocol's safety
@@ -85,6 +85,13 @@ export function isMistake({ severity, world }: Pick<Violation, 'severity' | 'wor
 }
 
 export const isClean = (violations: readonly Violation[]): boolean => !violations.some(isMistake);
+
+/** The ids of the rules that were broken, or only of those that one seat's player or army broke. */
+export function rulesBrokenIn({ violations }: Verdict, seat?: Seat): readonly RuleId[] {
+  const isOwn = ({ by, world }: Violation): boolean =>
+    seat === undefined || (world !== true && (by === seat || by === `army ${armyOf(seat)}`));
+  return [...new Set(violations.filter(isOwn).map(({ rule }) => rule))];
+}
 
 /** The referee's objection to a move. `sentence` names the message `remark_…`, which `facts` fill. `blocks`: the player can't insist on the move. */
 export interface Warning {

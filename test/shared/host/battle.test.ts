@@ -6,7 +6,6 @@ import { isAcceptor, isProposer, seatsOf } from '#shared/engine/game/seats.ts';
 import { outline as march } from '#shared/protocols/paxos/march/outline.ts';
 import { accountOf } from '#shared/protocols/paxos/account/account.ts';
 import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
-import { blamedMovesIn } from '#shared/engine/replay/account.ts';
 import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { repairedGame } from '#shared/protocols/paxos/replay/repaired-game.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
@@ -121,7 +120,7 @@ describe('a battle', () => {
     expect(corrected).toMatchObject({ violations: [], battle: { outcome: 'victory', value: '07:00', earned: true } });
   });
 
-  it('blames both players if it took a mistake by each to break agreement', async () => {
+  it('blames a general who broke a promise, and not the officer whose earlier proposal was hasty', async () => {
     const twist = (move, { seat, sent, received }) => {
       if (seat === 'P1')
         return sent.length === 3 && received.size === 1
@@ -141,7 +140,9 @@ describe('a battle', () => {
       events: [header, ...events],
     } = await finish();
     const account = accountOf(verdict, sessionIndexOf({ header, events }));
-    expect(blamedMovesIn(account).map(({ by, rule }) => `${by} ${rule}`)).toEqual(['P1 O1', 'A2 G3']);
+    const named = (moves) => moves.map(({ by, rule }) => `${by} ${rule}`);
+    expect(named(account.mistakes)).toEqual(expect.arrayContaining(['P1 O1', 'A2 G3']));
+    expect(named(account.failure.causes)).toEqual(['A2 G3']);
   });
 
   it.each([1, 2, 3, 4, 5, 6, 7, 10])('seats %i people, and ends within seconds of the last order', async (count) => {

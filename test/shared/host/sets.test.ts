@@ -122,7 +122,7 @@ it.each(['a', 'b', 'c'])(
     const table = await open('P1 A2 P3', { seed, mistaken: { A2: 'accepts-all' } });
     await table.start();
     const { game, account } = judged(await table.finish());
-    const { whatIf } = playerDebriefOf(game, account, dawnSummaryOf(game, account).culprits, {
+    const { whatIf } = playerDebriefOf(game, account, {
       seat: 'A2',
       isOwn: () => true,
     });

@@ -21,6 +21,7 @@ import { mistakeWords } from './mistake-words.ts';
 import { turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
 import { proofStepWords } from './proof-words.ts';
 import type { RevealShot } from './reveal.ts';
+import { lossWords } from './summary.ts';
 
 /** How much the board shows. Each stage adds to the one before: the trick, the choice, the marks on moves, and the armies' orders. */
 export type RevealStage = 'strike' | 'choice' | 'moves' | 'orders';
@@ -122,6 +123,13 @@ function proofCaptionsOf({ steps, table }: Witness, dawn: DawnSummary, telling: 
   return steps.flatMap((step): DawnCaption | readonly DawnCaption[] => {
     const words = proofStepWords(step, telling);
     const picture = { n: step.n, table: withOutline(table, step) };
+    if (step.type === 'chosen-too') {
+      const losses = redScoreWords(telling.account) || sentences(lossWords(telling.account).map(telling.cast.sentence));
+      return [
+        { stage: 'moves', words, ...picture },
+        { stage: 'orders', words: telling.account.isStopped ? '' : losses, table },
+      ];
+    }
     if (step.type !== 'attack') return { stage: 'moves', words, ...picture };
     const { kind, value } = step.failure;
     const misled = dawn.armies.filter((army) => army.value === value);
@@ -140,8 +148,8 @@ function courseCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnC
     const n = 'letter' in one && 'n' in one.letter ? one.letter.n : undefined;
     return { stage: 'strike', words: sortieWords(one, telling), n };
   });
-  const harmless = mistakes.slice(0, TOLD_MISTAKES).map((one): DawnCaption => {
-    const words = sentences([mistakeWords(one, telling), m.dawn_harmless()]);
+  const slips = mistakes.slice(0, TOLD_MISTAKES).map((one): DawnCaption => {
+    const words = sentences([mistakeWords(one, telling), won && m.dawn_harmless()]);
     return { stage: 'moves', words, n: one.letter && 'n' in one.letter ? one.letter.n : one.claim?.pair.n };
   });
   const guessers = dawn.armies.filter(({ source }) => source === 'guess');
@@ -154,7 +162,7 @@ function courseCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnC
     ...(stalls.length > 0
       ? stalls
       : [{ stage: 'moves', words: savingWords(dawn, telling), n: dawn.carry?.into } as const]),
-    ...harmless.filter((one) => harmless.find(({ words }) => words === one.words) === one),
+    ...slips.filter((one) => slips.find(({ words }) => words === one.words) === one),
     { stage: 'orders', words: won && isSequel(dawn) ? '' : sentences([newsWords(dawn.armies, telling), guesses]) },
     { stage: 'orders', words: isBlameless ? m.dawn_nobody_erred() : '' },
   ];

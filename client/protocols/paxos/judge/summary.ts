@@ -164,7 +164,7 @@ function courseWords(telling: Narration, isFought: boolean): readonly string[] {
 type Orders = Pick<Account, 'armies' | 'attacked'>;
 
 /** Armies that attack without a majority are lost. */
-function lossWords({ armies, attacked }: Orders): readonly string[] {
+export function lossWords({ armies, attacked }: Orders): readonly string[] {
   return [...new Set(armies.flatMap(({ value }) => (value === null || value === attacked ? [] : value)))].map(
     (value) => {
       const lost = armies.filter((one) => one.value === value);

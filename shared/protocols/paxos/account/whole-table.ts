@@ -25,7 +25,7 @@ import {
   type Table,
 } from '../table/table.ts';
 
-type Fault = Pick<Mistake, 'seq' | 'by' | 'rule' | 'severity'>;
+type Fault = Pick<Mistake, 'seq' | 'by' | 'rule' | 'severity' | 'world'>;
 
 /** The game as it stood after the event `until`, which reveals nothing later. With `numbers`, only those rounds. */
 export function wholeGameTable(
@@ -40,7 +40,7 @@ export function wholeGameTable(
   );
   const fateOf = fatesIn(index, until);
   const requests = trails.filter((trail): trail is Trail<Request> => isRequest(trail.letter));
-  const made = mistakes.filter(({ seq, severity }) => seq <= until && severity === 'unsafe');
+  const made = mistakes.filter(({ seq, severity, world }) => seq <= until && severity === 'unsafe' && !world);
   const placed = made.map((mistake) => ({ ...mistake, re: requestBehind(game, mistake) }));
   return distinctRounds(requests.map(({ letter }) => roundOfRequest(letter))).map((round, nth) => {
     const own = requests.filter(({ letter }) => coversRound(round, roundOfRequest(letter)));

@@ -1,7 +1,6 @@
 /** What dawn says about a game: its cause, its turning points and its credits. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
-import { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
 import { replayPartOf } from '#client/replay/viewer/replay-part.ts';
 import { summaryForRedArmy } from '#client/replay/viewer/summary.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
@@ -12,7 +11,7 @@ import { AnyGame, headerOf, player, RED } from '../../../support/any-game.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { parseScene } from '../../../support/scene/parse.ts';
 import { playScene } from '../../../support/scene/play.ts';
-import { castOf, OFFERED_PROTOCOLS, paxos } from '../../support/render.ts';
+import { castOf, OFFERED_PROTOCOLS } from '../../support/render.ts';
 
 beforeEach(() => language.choose('en'));
 
@@ -93,20 +92,20 @@ describe('agreement broken by several false reports', () => {
   test('names every liar, excuses nobody, and includes the last lie in the turning points', () => {
     const { cause, misses, points } = tell(scene(LIED));
     expect(cause).toEqual([
-      'Al had accepted a time, but reported “nothing”.',
-      'Bo had accepted a time, but reported “nothing”.',
-      'With any one of these mistakes corrected, agreement would have held.',
+      'Al had accepted #1 06:00, but reported “nothing” to #2.',
+      'Bo had accepted #1 06:00, but reported “nothing” to #2.',
+      expect.stringMatching(/^A promise must truly report/),
     ]);
-    expect(misses.clean).toMatch(/^2 mistakes\. Al had accepted a time.* Bo had accepted a time/);
+    expect(misses.clean).toMatch(/^2 mistakes\. Al had accepted #1.* Bo had accepted #1/);
     expect(points.slice(2, 4)).toEqual(
-      ['Al', 'Bo'].map((who) => `${who} had accepted a time, but reported “nothing”.`),
+      ['Al', 'Bo'].map((who) => `${who} had accepted #1 06:00, but reported “nothing” to #2.`),
     );
   });
 
   test('says that attacking together was luck, and doesn’t credit the red army’s captures for the broken agreement', () => {
     const summary = tell(scene(LIED + ATTACK('07:00')));
     const luck = 'armies 1, 2 and 3 happened to attack together at 07:00, but two different times were chosen.';
-    expect([summary.charge, summary.cause[0]]).toEqual([luck, luck]);
+    expect([summary.charge, summary.cause.at(-1)]).toEqual([luck, luck]);
     expect(summary.misses.together).toBe('Attacking together was luck, not agreement.');
     expect(summary.misses.clean).toMatch(/^5 mistakes.* Al ordered the attack at 07:00 on a guess/);
     const { headline, cause } = summaryForRedArmy({ ...summary, catches: ['“prepare #1”'] });
@@ -153,30 +152,30 @@ describe('the explanation of the result', () => {
       won: false,
       tone: 'broken',
     });
-    expect(cause).toEqual(['Had Bo reported #1 06:00, Pia would have proposed 06:00.']);
+    expect(cause).toEqual([
+      'Bo had accepted #1 06:00, but reported “nothing” to #2.',
+      expect.stringMatching(/^A promise must truly report/),
+    ]);
     expect(points).toEqual([
       'Ann proposed #1 06:00.',
       'Al and Bo accepted #1 06:00, so it was chosen.',
-      'Bo had accepted a time, but reported “nothing”.',
+      'Bo had accepted #1 06:00, but reported “nothing” to #2.',
       'Pia proposed #2 07:00.',
       '#2 07:00 was chosen too, although 06:00 already had been!',
     ]);
     expect(misses.clean).toEqual(
-      expect.stringMatching(/^2 mistakes\. Al broke the rule “Write the number down.* Bo had accepted a time/),
+      expect.stringMatching(/^2 mistakes\. Al promised #1 without writing it down.* Bo had accepted #1/),
     );
     expect(credits).toEqual({});
   });
 
   test.each([
-    ['break-g2', 'Had Bo written down #2, agreement would have held.'],
-    ['break-g3', 'Had Bo refused #1, agreement would have held.'],
-    ['break-g8', 'Had Bo written down #1 06:00, Pia would have proposed 06:00.'],
-    ['break-o1', 'Without that proposal, agreement would have held.'],
-    ['break-o3', 'Had Pia proposed 06:00, as the rules required, agreement would have held.'],
-    ['two-to-blame', 'Preventing that would have taken 2 corrections.'],
-  ])('of %s says what would have prevented it, and the board shows the mistake', (name, words) => {
+    ['break-g2', 'Bo promised #2 without writing it down.', /^The rule is “Write the number down/],
+    ['break-g3', 'Bo promised #2, but then accepted the lower #1.', /^Generals must refuse/],
+    ['break-o3', 'Pia proposed 07:00, although a promise reported #1 06:00.', /^Officers must propose/],
+  ])('of %s gives the move and then its rule, and the board shows the mistake', (name, move, rule) => {
     const { cause, beats } = tell(example(name));
-    expect(cause.at(-1)).toBe(words);
+    expect(cause).toEqual([move, expect.stringMatching(rule)]);
     expect(beats.filter(({ type }) => type === 'mistake')).not.toEqual([]);
   });
 
@@ -186,18 +185,18 @@ describe('the explanation of the result', () => {
       { words: 'Consensus reached: 06:00, despite a mistake', won: true, tone: 'flawed' },
       'Every army attacked at 06:00, though a safety rule was broken.',
     ]);
-    expect(misses.clean).toBe(
-      '1 mistake. Al broke the rule “Write the number down before you promise it”. Luckily, it did no harm.',
-    );
+    expect(misses.clean).toBe('1 mistake. Al promised #1 without writing it down. Luckily, it did no harm.');
     expect(cause.slice(1).join()).not.toMatch(/rule|luck/i);
-    expect(points.filter((words) => words.startsWith('Al broke the rule'))).toHaveLength(1);
+    expect(points.filter((words) => words.startsWith('Al promised #1 without'))).toHaveLength(1);
     expect(credits.A1).not.toContain('promise');
   });
 
   test('of a proposal that counted one promise twice says that the promise was a duplicate', () => {
     const moves = 'P1 prepare 1 -> A1 A2\ndeliver prepare 1\nA1 promises\ndeliver promise 1\ndeliver again promise 1\n';
     const { points } = tell(scene(`${moves}P1 accept 1 06:00 -> A1 A2`));
-    expect(points).toContain('Ann proposed 06:00 without enough promises. One arrived twice, but counts only once.');
+    expect(points).toContain(
+      'Ann proposed #1 06:00 with only one promise for that number, and it takes 2. A reply that arrives twice counts only once.',
+    );
   });
 
   const raid = (seat) => ({ more: [{ type: 'crashed', seat }] });
@@ -233,7 +232,7 @@ describe('the explanation of the result', () => {
       'false news',
       scene('P1 announce 09:00 -> A2\ndeliver announce\nA2 orders attack 09:00'),
       /^No consensus/,
-      'Ann called 09:00 chosen, but it never was.',
+      'Ann announced 09:00 without proof.',
     ],
   ])('of a stalled game names its cause: %s', (_, record, heading, words) => {
     const { headline, cause, won } = tell(record);
@@ -250,12 +249,12 @@ describe('the explanation of the result', () => {
   test('doesn’t call it a victory if the armies only guessed the same time', () => {
     const { headline, cause } = tell(scene('A1 orders attack 06:00\nA2 orders attack 06:00'));
     expect(headline).toEqual({ words: 'No consensus: no time was chosen', won: false, tone: 'mistaken' });
-    expect(cause[0]).toBe('armies 1 and 2 attacked at 06:00 on a guess.');
+    expect(cause).toContain('armies 1 and 2 attacked at 06:00 on a guess.');
   });
 
   test('addresses the viewing player as “you” when players have no names', () => {
     const { cause } = tell(example('break-g4'), { names: new Map(), seat: 'A2' });
-    expect(cause).toEqual(['Had you reported #1 06:00, officer 2 would have proposed 06:00.']);
+    expect(cause[0]).toBe('you had accepted #1 06:00, but reported “nothing” to #2.');
   });
 
   test('uses no Paxos terms for a game in which the armies only exchange announcements', () => {
@@ -434,7 +433,7 @@ describe('the chosen time, who knew it, and who attacked', () => {
 
   test('an army that attacked alone is named in the cause, and its order is attributed to who gave it', () => {
     const { cause, battle } = tell(scene(`${PROMISED}A2 orders attack 06:00`));
-    expect(cause[0]).toBe('army 2 attacked alone at 06:00, and was lost.');
+    expect(cause).toContain('army 2 attacked alone at 06:00, and was lost.');
     expect(battle.orders[1]).toMatchObject({ by: 'A2', fate: 'repelled' });
   });
 
@@ -447,36 +446,24 @@ describe('the chosen time, who knew it, and who attacked', () => {
 describe('reporting mistakes', () => {
   const kinds = ({ charges }) => charges.map(({ kind }) => kind);
 
-  test('a safe move that differs from the textbook’s isn’t counted as a mistake', () => {
+  test('neither a safe move that differs from the textbook’s nor a slow one is counted as a mistake', () => {
     const summary = tell(example('value-unconventional'));
     expect([kinds(summary), summary.stars.clean]).toEqual([['safe'], true]);
     expect(
       kinds(tell(scene('P1 prepare 1 -> A1\ndeliver prepare 1\nA1 answers P1 prepare 1 with [0 | nothing] reject 0'))),
-    ).toEqual(['safe']);
+    ).toEqual(['slow']);
   });
 
   test('counting a duplicate acceptance and then announcing the time is one mistake, which mentions the duplicate', () => {
     const moves = `${CHOSEN}deliver A1 accepted 1\ndeliver again A1 accepted 1\nP1 claims 1 06:00\nP1 announce 06:00 -> A2 A3`;
     expect(tell(scene(moves)).charges).toMatchObject([
-      { rule: 'O7', sequels: ['O8'], words: expect.stringContaining('One acceptance arrived twice') },
+      { rule: 'O7', sequels: ['O8'], words: expect.stringContaining('A reply that arrives twice') },
     ]);
     expect(tell(scene(moves), { isOpen: false }).charges).toHaveLength(1);
   });
 
   test('wrong answers that follow from one wrong notebook entry count as part of that mistake', () => {
     expect(tell(example('break-g2')).charges).toMatchObject([{ rule: 'G2', sequels: ['G3'], isBlamed: true }]);
-  });
-
-  test('the replay traces a report that a later officer rightly follows back to the mistake that caused it', () => {
-    const record = scene(`${CHOSEN}P2 prepare 2 -> A2 A3\ndeliver prepare 2\nA2 A3 promise\ndeliver promise 2
-      P2 accept 2 10:00 -> A3\ndeliver accept 2\nA3 accepts
-      P3 prepare 3 -> A2 A3\ndeliver prepare 3\nA2 A3 promise\ndeliver promise 3\nP3 accept 3 10:00 -> A2`);
-    const session = { kind: 'record', protocol: paxos, record, index: paxos.replay.index(record) };
-    const stops = new ReplayedGame(session, paxos.judge(record)).stops('all');
-    const reason = stops
-      .find(({ seq }) => seq === record.events.findLast(({ type }) => type === 'sent').seq)
-      .reason(namedCast(castOf({})));
-    expect(reason).toMatch(/^That report comes from officer 2’s earlier mistake\./);
   });
 });
 

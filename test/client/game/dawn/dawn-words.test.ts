@@ -40,7 +40,7 @@ function tell(
   const telling = words.dawnNarrationFor(account, reader);
   const summary = { ...summaryOf(account, reader), ownMistake };
   const isOwn = (seq) => isOwnMove(account, { seat, seq });
-  const part = playerDebriefOf(game, account, dawn.culprits, { seat, isOwn, experience: { slips, shown } });
+  const part = playerDebriefOf(game, account, { seat, isOwn, experience: { slips, shown } });
   const said = (text) => reader.cast.sentence(text).replaceAll('\u00a0', ' ');
   const { whatIf } = part;
   return {
@@ -142,7 +142,7 @@ describe('the explanation of a won battle', () => {
     const record = scene(BEGUN + early + proposal('P1', 1, '06:00', 'A2') + obeyed('P1', '06:00', ALL));
     expect(tell(record, 'P1')).toMatchObject({
       headline: 'Consensus reached: 06:00, despite a mistake',
-      rest: 'You called 06:00 chosen without proof. With luck, it did no harm.',
+      rest: 'You called 06:00 chosen with only one acceptance of #1 06:00, and it takes 2. With luck, it did no harm.',
       sources: ['spoke too soon', 'told by you', 'told by you'],
       whatIf: ['What if you had been less lucky?', 'Then army 1 could have marched alone at 06:00.'],
     });
@@ -155,9 +155,10 @@ describe('the explanation of a battle that goes wrong', () => {
     const wrong = 'Pia proposed 07:00, although a promise reported #1 06:00.';
     expect([beats, rest]).toEqual([
       [
+        'Al and Bo accepted #1 06:00, so it was chosen.',
         wrong,
-        'A majority accepted #1 06:00, and another majority accepted #2 07:00.',
-        'Both majorities share a general, so the later round should have kept 06:00.',
+        expect.stringMatching(/^Officers must propose the time in the highest-numbered report/),
+        'Bo and you accepted #2 07:00, so a second time was chosen.',
       ],
       wrong,
     ]);
@@ -179,10 +180,8 @@ describe('the explanation of a battle that goes wrong', () => {
     const hid = (general) => `${general} answers P2 prepare 2 with [2 | 1 06:00] promise nothing\n`;
     const lies = round('P2', 2, 'A1 A2').replace('A1 A2 promise\n', hid('A1') + hid('A2'));
     const { beats, rest } = tell(scene(ONE_ROUND + lies + proposal('P2', 2, '07:00', 'A2 A3')), 'A2');
-    expect(beats.slice(0, 2)).toEqual(
-      ['Al', 'You'].map((who) => `${who} had accepted a time, but reported “nothing”.`),
-    );
-    expect(rest).toBe('You had accepted a time, but reported “nothing”. It took 2 mistakes together.');
+    const hidden = 'had accepted #1 06:00, but reported “nothing” to #2.';
+    expect([beats[1], rest]).toEqual([`Al ${hidden} You ${hidden}`, `You ${hidden}`]);
   });
 
   test('blames a false announcement on whoever started it, and not on whoever passed it on', () => {
@@ -190,37 +189,46 @@ describe('the explanation of a battle that goes wrong', () => {
     const told = tell(scene(BEGUN + news + OVERTAKING + obeyed('P2', '07:00', 'A2 A3')), 'A1');
     expect(told).toMatchObject({
       headline: 'The armies split between 06:00 and 07:00',
-      rest: 'Ann called 06:00 chosen, but it never was.',
+      rest: 'Ann called 06:00 chosen with only one acceptance of #1 06:00, and it takes 2.',
       summary: { stars: { agreed: { earned: false } } },
     });
-    expect(told.beats.at(-2)).toBe('Officer 3 told army 1 to attack at 06:00. Pia told army 3 to attack at 07:00.');
+    expect(told.beats.at(-1)).toBe(
+      'Officer 3 told army 1 to attack at 06:00. Army 1 attacked at 06:00, which was never chosen, and was lost.',
+    );
   });
 
   test('counts a premature claim, announcement and attack order as one mistake, and its what-if corrects the order too', () => {
     const tap = 'P1 claims 1 06:00\nP1 announce 06:00 -> A3\nP1 orders attack 06:00\n';
     const { beats, whatIf, table } = tell(scene(BEGUN + tap + OVERTAKING + obeyed('P2', '07:00', 'A2 A3')), 'P1');
-    expect(beats.filter((beat) => beat.startsWith('You'))).toEqual(['You called 06:00 chosen, but it never was.']);
+    expect(beats.filter((beat) => beat.startsWith('You'))).toEqual([
+      'You called 06:00 chosen with only one acceptance of #1 06:00, and it takes 2.',
+    ]);
     expect(table.map(({ broke }) => broke)).toEqual(['O7', undefined]);
     expect(whatIf?.[1]).toBe('Then the armies wait for proof, and none attacks at the wrong time.');
   });
 
-  test('blames each attack on a guess on the player who ordered it', () => {
+  test('blames the first attack on a guess on the player who ordered it', () => {
     const guesses = 'P1 claims 1 06:00\nA2 orders attack 06:00\nA3 orders attack 08:00';
     const { beats, rest } = tell(scene(BEGUN + guesses), 'P1');
-    expect(beats.slice(0, 2)).toEqual([rest, 'Cy ordered the attack at 08:00 on a guess.']);
+    expect(beats.slice(0, 2)).toEqual(['No majority accepted a time under one number.', rest]);
     expect(rest).toBe('Bo ordered the attack at 06:00 on a guess.');
   });
 
   test('tells a player of their own mistake once, even if another player’s decided the battle', () => {
     const game = scene(BEGUN + 'P1 claims 1 06:00\nA2 orders attack 06:00');
     const untold = ['P1', 'A2', 'A3'].map((seat) => tell(game, seat).untold);
-    expect(untold).toEqual(['You called 06:00 chosen, but it never was.', '', '']);
+    expect(untold).toEqual(['You called 06:00 chosen with only one acceptance of #1 06:00, and it takes 2.', '', '']);
   });
 
   test('says what stalled the battle if nothing was decided', () => {
     expect(tell(example('duel'), 'A1')).toMatchObject({
       headline: 'No consensus: no time was chosen',
-      beats: ['No majority accepted a time under one number.'],
+      beats: [
+        'No majority accepted a time under one number.',
+        'Ann and Pia outbid each other for 3 rounds.',
+        'Pia had enough promises for #4, but never proposed.',
+        'Nobody broke a rule. Paxos never chooses two times, but it can’t promise to finish.',
+      ],
       rest: 'Ann and Pia outbid each other for 3 rounds.',
       whatIf: null,
     });
@@ -242,7 +250,10 @@ describe('the explanation of a battle that goes wrong', () => {
     };
     const lost = withEvents(rained, events.length - 1, { type: 'ordered', army: 2, by: 'P2', value: '07:00' });
     const { beats, rest, table } = tell(lost, 'A2');
-    expect([beats[0], rest]).toEqual(['Rain erased Bo’s notebook.', 'Not your fault: rain erased your notebook.']);
+    expect(rest).toBe('Not your fault: rain erased your notebook.');
+    expect(beats[1]).toBe(
+      `${rest} You then relied on that notebook. You had accepted #1 06:00, but reported “nothing” to #2.`,
+    );
     expect(JSON.stringify(table)).not.toContain('broke');
   });
 
@@ -260,7 +271,7 @@ describe('the explanation of a battle that goes wrong', () => {
     });
     const people = new Map([['before', 'Bea']]);
     const { rest, part } = tell(withEvents(taken, 0, { type: 'seated', seat: 'A2', ...first }), 'A2', { people });
-    expect(rest).toBe(`${who} broke the rule “Write the time down before you accept it”.`);
+    expect(rest).toBe(`${who} accepted #1 without writing it down.`);
     expect(part.mistake !== null).toBe(who === 'You');
   });
 });

@@ -9,15 +9,10 @@ import { replayPartOf } from '#client/replay/viewer/replay-part.ts';
 import { summaryForRedArmy, countMistakes } from '#client/replay/viewer/summary.ts';
 import OwnVerdict from '#client/game/room/OwnVerdict.svelte';
 import { namedCast } from '#client/ui/words/named-cast.ts';
-import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
-import { repairedGame } from '#shared/protocols/paxos/replay/repaired-game.ts';
-import { replayWithRepairs } from '#shared/protocols/two-phase-commit/blame.ts';
-import { isProtocolEvent } from '#shared/protocols/two-phase-commit/record.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
 import { randomNight } from '../../../support/random-night.ts';
 import { seedsFrom, shareOf } from '../../../support/seeds.ts';
 import { sloppyGame } from '../../../support/sloppy-game.ts';
-import { naiveVerdict } from '../../../shared/protocols/two-phase-commit/naive-referee.ts';
 import { castOf, cleanup, march, paxos, render, twoPhaseCommit } from '../../support/render.ts';
 
 afterEach(cleanup);
@@ -38,17 +33,11 @@ const ORACLES = {
       return new RegExp(battle.outcome === 'defeat' ? `^${value} was chosen, but` : `^Consensus reached: ${value}`);
     },
     attackers: ({ battle }) => battle.armies.filter(({ value }) => value !== null).map(({ army }) => `A${army}`),
-    outcomeWithout: (record, faults) =>
-      judgeRecord(repairedGame(record, new Set(faults.map(({ seq }) => seq)))).outcome,
   },
   'two-phase-commit': {
     headline: ({ outcome }) => new RegExp(`^${outcome}`, 'i'),
     attackers: ({ decided }) =>
       Object.keys(decided).filter((seat) => seat[0] === 'A' && decided[seat]?.value === 'commit'),
-    outcomeWithout({ header, events }, faults) {
-      const repaired = replayWithRepairs(header, events.filter(isProtocolEvent), faults).events;
-      return naiveVerdict({ header, events: repaired.map((event, i) => ({ ...event, seq: i + 1 })) }).outcome;
-    },
   },
 };
 
@@ -86,7 +75,7 @@ describe.each([
     const count = (holds) => games.filter(holds).length;
     expect(new Set(games.map(({ verdict }) => verdict.quadrant)).size).toBe(4);
     expect(count(({ account }) => account.outcome === 'broken')).toBeGreaterThan(20);
-    expect(count(({ account }) => account.blame.length > 1)).toBeGreaterThan(0);
+    expect(count(({ account }) => account.failure?.causes.length > 1)).toBeGreaterThan(0);
     expect(count(({ account }) => account.stars.clean && account.safeMoves.length > 0)).toBeGreaterThan(2);
     expect(count(({ record }) => record.events.some(({ type }) => type === 'crashed'))).toBeGreaterThan(50);
     expect(
@@ -142,7 +131,9 @@ describe.each([
       expect(countIn(seen.querySelector('h3').textContent), seed).toBe(count);
       const blind = replay.summary(replay.account(verdict, null), { cast: nameless });
       expect(blind.headline.words, seed).toMatch(outcome);
-      expect(countMistakes(blind.charges), seed).toBe(count);
+      // Only the record says whether an army's guesses were about one time.
+      const guessers = account.mistakes.flatMap(({ by, severity }) => (severity === 'belief' ? by.slice(1) : []));
+      if (new Set(guessers).size === guessers.length) expect(countMistakes(blind.charges), seed).toBe(count);
 
       let owned = account.mistakes.filter(({ by, seq }) => isByBot(record, by, seq)).length;
       for (const seat of new Set([seats[0], ...account.mistakes.map(({ by }) => by)])) {
@@ -182,32 +173,15 @@ describe.each([
     }
   });
 
-  test('blame only real causes: correcting all blamed moves restores agreement, and correcting fewer doesn’t', () => {
+  test('name the failure’s causes, and no other move, in the explanation and among the charges', () => {
     for (const { seed, record, verdict, account, cast } of games) {
-      const { blame, alsoBlamed = [], mistakes } = account;
-      expect(blame.length > 0, seed).toBe(verdict.outcome === 'broken');
-      if (blame.length === 0) continue;
-      expect(oracle.outcomeWithout(record, blame), seed).not.toBe('broken');
-      for (const spared of blame)
-        expect(
-          oracle.outcomeWithout(
-            record,
-            blame.filter((one) => one !== spared),
-          ),
-          seed,
-        ).toBe('broken');
+      const causes = account.failure?.causes ?? [];
+      if (verdict.outcome === 'broken') expect(causes, seed).not.toEqual([]);
       const { cause, charges } = replay.summary(account, { cast });
-      expect(charges.filter(({ isBlamed }) => isBlamed).flatMap(({ seqs }) => seqs).length, seed).toBe(
-        blame.length + alsoBlamed.length,
-      );
-      for (const one of alsoBlamed) expect(oracle.outcomeWithout(record, [one]), seed).not.toBe('broken');
-      for (const { by, seq } of [...blame, ...alsoBlamed]) {
-        expect(
-          mistakes.map((one) => one.seq),
-          seed,
-        ).toContain(seq);
+      const blamed = charges.filter(({ isBlamed }) => isBlamed).flatMap(({ seqs }) => seqs);
+      expect(new Set(blamed), seed).toEqual(new Set(causes.map(({ seq }) => seq)));
+      for (const { by, seq } of causes)
         expect(cause.join(' '), seed).toContain(isByBot(record, by, seq) ? `${cast.seat(by)} (bot)` : `Person-${by}`);
-      }
     }
   });
 

@@ -11,7 +11,7 @@ import {
   revealShotWords,
   dawnNarrationFor,
 } from '#client/protocols/paxos/judge/dawn-words.ts';
-import { mistakeWords } from '#client/protocols/paxos/judge/point-words.ts';
+import { mistakeWords } from '#client/protocols/paxos/judge/mistake-words.ts';
 import { revealTimelineOf } from '#client/protocols/paxos/judge/reveal.ts';
 import { summaryOf } from '#client/protocols/paxos/judge/summary.ts';
 import { takesCamp } from '#client/ui/board/battle.ts';
@@ -83,7 +83,7 @@ describe('the attack at dawn', () => {
         expect(/t(ake|ook) the camp/.test(lines.join()), String(times)).toBe(isTaken);
         if (!isTaken || account.won) continue;
         expect(lines.at(-1), String(times)).toMatch(/took the camp.* scores\.$/);
-        expect(dawnCaptionsOf(dawn, telling).at(-1).words, String(times)).toMatch(/ scores\.$/);
+        expect(dawnCaptionsOf(dawn, telling).at(-1).words, String(times)).toMatch(/, which was never chosen, /);
       }
     },
   );
@@ -184,13 +184,15 @@ describe('in sets of battles on the real host', () => {
     }
   });
 
-  test('“Why?” opens on the mistake, and points at its round', () => {
-    const mistaken = battles.map((record) => revealed(record)).filter(({ account }) => account.mistakes.length > 0);
-    expect(mistaken.length).toBeGreaterThan(3);
-    for (const { account, dawn, telling } of mistaken) {
-      const [mistake] = [...dawn.culprits, ...account.mistakes];
-      const [first] = dawnCaptionsOf(dawn, telling);
-      expect(first).toEqual({ stage: 'moves', words: mistakeWords(mistake, telling), n: mistake.letter.n });
+  test('“Why?” tells what was chosen and then the cause, whose round its picture has and points at', () => {
+    const lost = battles.map((record) => revealed(record)).filter(({ account }) => account.failure !== null);
+    expect(lost.length).toBeGreaterThan(3);
+    for (const { account, dawn, telling } of lost) {
+      const [cause] = account.failure.causes;
+      const [choice, move] = dawnCaptionsOf(dawn, telling);
+      expect(choice.words).toMatch(/so it was chosen\.$/);
+      expect(move.words).toContain(telling.cast.sentence(mistakeWords(cause, telling)));
+      expect([move.n, move.table.map(({ n }) => n)]).toEqual([cause.letter.n, expect.arrayContaining([move.n])]);
     }
   });
 });
@@ -210,7 +212,7 @@ test.each(['captures', 'random'])(
     const record = await table.playVersus();
     const { account, dawn, summary, telling } = revealed(record);
     const moves = record.events.filter(({ byRed }) => byRed).length;
-    const told = dawnCaptionsOf(dawn, telling).filter(({ words }) => words.startsWith('Rosa '));
+    const told = dawnCaptionsOf(dawn, telling).filter(({ stage }) => stage === 'strike');
     expect([moves > 2, told.length, account.isStopped]).toEqual([true, moves, false]);
     expect(dawn.table.some(({ blow, cells }) => blow ?? cells.some((cell) => cell.blow))).toBe(true);
     expect(dawnTakeawayWords(dawn, { mistake: null, move: null }, summary, telling)).toMatch(

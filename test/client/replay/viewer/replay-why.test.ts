@@ -59,7 +59,7 @@ describe('the verdict and its explanation', () => {
     expect((await screen.findAllByText('left out'))[0].parentElement.textContent).toContain('proposes');
   });
 
-  test('every mistake of every example can be corrected, and correcting the blamed ones restores agreement', () => {
+  test('every mistake of every example can be corrected, and the corrected game keeps agreement', () => {
     const names = readdirSync('examples', { recursive: true }).filter(
       (name) => name.endsWith('.jsonl') && !name.startsWith('puzzles'),
     );
@@ -89,8 +89,7 @@ describe('the verdict and its explanation', () => {
       expect
         .soft([corrected.summary(cast).outcome, ...lines.map((one) => corrected.words(one, 'all', cast))].join(), name)
         .not.toMatch(/undefined|\{/);
-      if (game.account.blame.some(({ seq }) => seq === line.fault.seq))
-        expect.soft(corrected.verdict.outcome, name).not.toBe('broken');
+      expect.soft(corrected.verdict.outcome, name).not.toBe('broken');
     }
   });
 });

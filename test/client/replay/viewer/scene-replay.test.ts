@@ -100,7 +100,7 @@ describe('rain that erases a notebook', () => {
     expect(screen.getByRole('heading', { name: 'No mistakes' })).toBeTruthy();
     const summary = summaryFor(verdict, index, 'A2');
     expect(render(OwnVerdict, { summary, seat: 'A2' }).container.textContent).toBe('');
-    expect(summaryFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^Not your fault/);
+    expect(summaryFor(verdict, index, 'A2').cause[0]).toMatch(/^Not your fault/);
   });
 
   test('is not offered as a mistake to retry, whether the general then reports from notebook or memory', () => {

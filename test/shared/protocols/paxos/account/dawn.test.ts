@@ -31,7 +31,8 @@ test('the end-of-game table marks every mistake at its round and player, and mar
       ...(broke ? [{ n, by: officer, rule: broke }] : []),
       ...cells.flatMap((cell) => (cell.broke ? [{ n, by: cell.general, rule: cell.broke }] : [])),
     ]);
-    const unsafe = account.mistakes
+    const links = account.failure?.links.flatMap(({ slip }) => (slip.world ? [] : slip)) ?? [];
+    const unsafe = [...account.mistakes, ...links]
       .filter(({ severity }) => severity === 'unsafe')
       .map(({ by, rule, seq }) => {
         const { letter, re } = record.events[seq - 1];
@@ -57,7 +58,9 @@ test('the end-of-game table marks every mistake at its round and player, and mar
 
 test('a general credited with passing a time on had accepted it, and reported it before the later proposal', () => {
   const fates = new Set();
-  for (const { id, record, verdict, carry, table } of GAMES.filter((one) => one.carry !== null)) {
+  for (const { id, record, verdict, carry, table, witness } of GAMES.filter(
+    (one) => one.carry !== null && one.witness === null,
+  )) {
     const { general, officer, from, into, fate } = carry;
     const [{ reply }, { letter }] = [general, officer].map(({ seq }) => record.events[seq - 1]);
     expect(hasVoted(generalIn(refereeAt(record, general.seq), general.seat).acceptor, from.n, from.value), id).toBe(
@@ -68,7 +71,7 @@ test('a general credited with passing a time on had accepted it, and reported it
     expect(hasArrived(record, reply, officer.seq), id).toBe(true);
     expect(fate === 'chosen', id).toBe(verdict.chosen.some((pair) => samePair(pair, from)));
     const links = table.flatMap(({ n, cells }) => cells.flatMap((cell) => (cell.isLink ? `${n} ${cell.general}` : [])));
-    expect(links, id).toEqual([from.n, into].map((n) => `${n} ${general.seat}`));
+    if (witness === null) expect(links, id).toEqual([from.n, into].map((n) => `${n} ${general.seat}`));
     fates.add(fate);
   }
   expect([...fates]).toEqual(expect.arrayContaining(['chosen', 'doubtful']));
@@ -96,11 +99,11 @@ test('the summary bases each army’s attack on proof, an announcement or a gues
 
 test('each what-if replay ends as claimed when judged, and changes nothing before the move that it is about', () => {
   const types = new Set();
-  for (const { id, record, game, account, culprits } of GAMES) {
+  for (const { id, record, game, account } of GAMES) {
     const seats = seatsOf(record.header.armies);
     const seat = account.mistakes[0]?.by ?? seats[record.events.length % seats.length];
     const reader = { seat, isOwn: () => true, experience: { slips: [], shown: [] } };
-    const { whatIf } = playerDebriefOf(game, account, culprits, reader);
+    const { whatIf } = playerDebriefOf(game, account, reader);
     if (whatIf === null) continue;
     types.add(whatIf.type);
     const { outcome, chosen, battle } = judgeRecord(whatIf.record);
@@ -116,7 +119,7 @@ test('each what-if replay ends as claimed when judged, and changes nothing befor
         times.some((time) => times.indexOf(time) === times.lastIndexOf(time)),
         id,
       ).toBe(true);
-    const from = whatIf.from ?? Math.min(whatIf.mistake.seq, ...culprits.map(({ seq }) => seq));
+    const from = whatIf.from ?? Math.min(...[...whatIf.corrected, ...whatIf.others].map(({ seq }) => seq));
     const past = ({ events }) => events.filter(({ seq }) => seq < from);
     expect(past(whatIf.record), id).toEqual(past(game.index));
   }

@@ -1,0 +1,1 @@
+export const countOf = (verdict: { violations: readonly object[] }): number => verdict.violations.length;
