@@ -64,10 +64,35 @@ async function withTrick(trick, people, more = {}) {
   return { people, record: { header, events } };
 }
 
-function acted(story, example) {
-  const file = path.join(import.meta.dirname, `../../examples/${example}.jsonl`);
-  const { header, events } = readRecord(readFileSync(file, 'utf8')).record;
+function example(name) {
+  return readRecord(readFileSync(path.join(import.meta.dirname, `../../examples/${name}.jsonl`), 'utf8')).record;
+}
+
+function acted(story, name) {
+  const { header, events } = example(name);
   return { people: TWO, record: { header: { ...header, story }, events } };
+}
+
+async function expectToFit(page, place) {
+  await page.waitForTimeout(200);
+  const file = path.join(import.meta.dirname, `../../test-results/screens/ending-${place}.jpg`);
+  if (process.env['SCREENS'] === '1') await page.screenshot({ path: file, animations: 'disabled', quality: 72 });
+  expect.soft(await coveredScenery(page), place).toEqual([]);
+  expect.soft(await overflowing(page), place).toEqual([]);
+  expect.soft(await page.evaluate(() => document.documentElement.scrollHeight), place).toBe(page.viewportSize().height);
+}
+
+/** Each step of a proof shows all the rows of its witness. */
+async function stepThroughProof(page, place) {
+  const button = page.locator('.asides button').first();
+  const why = await button.innerText();
+  await button.click();
+  for (let step = 1; (await button.innerText()) !== why; step += 1) {
+    await expectToFit(page, `${place}-why-${step}`);
+    for (const row of await page.locator('[data-round]').all())
+      await expect.soft(row, `${place}, step ${step}`).toBeInViewport({ ratio: 0.95 });
+    await button.click();
+  }
 }
 
 const TWELVE = Array.from({ length: 11 }, (_, i) => round(i + 1, '06:00', i % 2 === 0 ? 'A1' : undefined)).join('');
@@ -83,6 +108,11 @@ const ENDINGS = {
     people: SIX,
     record: await played(SIX, { mistaken: { P1: 'own-time', P2: 'own-time', P3: 'own-time' } }),
   }),
+  'broken-promise': async () => ({
+    people: SIX,
+    record: await played(SIX, { mistaken: { A1: 'accepts-all', A2: 'accepts-all', A3: 'accepts-all' } }),
+  }),
+  'spoilt-notebook': () => ({ people: SIX, record: example('break-g8') }),
   alone: () => ({
     people: TWO,
     record: written(`${round(1, '06:00', 'A1 A2')}${told('P1', '06:00', 'A1 A3')}A2 orders attack 09:00`),
@@ -110,7 +140,7 @@ test('every end-of-game animation fits the screen, and nothing covers its scener
   await openBarePage(page, info, 'endings', 'showDawn');
   for (const [ending, make] of Object.entries(ENDINGS)) {
     const game = await make();
-    const { chosen, battle } = judgeRecord(game.record);
+    const { chosen, battle, violations } = judgeRecord(game.record);
     for (const { name, viewport, locale } of LOOKS) {
       await page.setViewportSize(viewport);
       const scenes = await page.evaluate(`showDawn(${JSON.stringify({ ...game, locale })})`);
@@ -119,12 +149,7 @@ test('every end-of-game animation fits the screen, and nothing covers its scener
         const place = `${ending}-${name}-${i}-${type}`;
         await page.evaluate(`goTo(${ends - 1})`);
         await page.locator(type === 'rest' ? 'section:not([data-scene]) .asides' : `[data-scene=${type}]`).waitFor();
-        await page.waitForTimeout(200);
-        const file = path.join(import.meta.dirname, `../../test-results/screens/ending-${place}.jpg`);
-        if (process.env['SCREENS'] === '1') await page.screenshot({ path: file, animations: 'disabled', quality: 72 });
-        expect.soft(await coveredScenery(page), place).toEqual([]);
-        expect.soft(await overflowing(page), place).toEqual([]);
-        expect.soft(await page.evaluate(() => document.documentElement.scrollHeight), place).toBe(viewport.height);
+        await expectToFit(page, place);
         if (type === 'trick')
           await expect.soft(page.locator('.valley figure').first(), place).toBeInViewport({ ratio: 1 });
         if (type === 'charge' && i === lastOfKind.length - 1)
@@ -132,9 +157,7 @@ test('every end-of-game animation fits the screen, and nothing covers its scener
         if (type === 'rest' && chosen.length > 0)
           await expect.soft(page.locator(`[data-round="${chosen[0].n}"]`), place).toBeInViewport({ ratio: 0.95 });
       }
-      if (ending !== 'broken') continue;
-      await page.locator('.asides button').first().click();
-      await expect.soft(page.locator('th.broke').first(), `why-${name}`).toBeInViewport({ ratio: 0.95 });
+      if (violations.length > 0) await stepThroughProof(page, `${ending}-${name}`);
     }
   }
 });

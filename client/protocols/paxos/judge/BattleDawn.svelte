@@ -268,7 +268,7 @@
     display: flex;
     flex-wrap: wrap;
     justify-content: space-between;
-    margin: calc(-1 * var(--s-2)) calc(-1 * var(--s-1)) 0;
+    margin: calc(-1 * var(--s-1)) calc(-1 * var(--s-1)) 0;
   }
   .asides .button {
     padding-inline: var(--s-1);

@@ -90,8 +90,7 @@ export function dawnSummaryOf(game: IndexedGame, account: Account): DawnSummary 
   const agreed = outcome === 'consensus' ? first : undefined;
   const causes = causesIn(account);
   const witness = witnessOf(game, account);
-  const slips = witness ? [...mistakes, ...(account.failure?.links ?? []).map(({ slip }) => slip)] : mistakes;
-  const whole = wholeGameTable(game, slips);
+  const whole = wholeGameTable(game, mistakes);
   // Next to a cause, the red army's marks would make an innocent move look like a wrong one.
   const plain = witness ? withGuesses(whole, causes) : marked(whole);
   const carry = agreed ? carryIn(game, account, agreed) : null;

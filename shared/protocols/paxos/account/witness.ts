@@ -2,7 +2,7 @@
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import { samePair, type Pair } from '../letters.ts';
-import type { Row, Table } from '../table/table.ts';
+import { rowKey, type Row, type Table } from '../table/table.ts';
 import type { Account } from './account.ts';
 import { ballotFor, type IndexedGame } from './ballots.ts';
 import type { BrokenLink, Link } from './links.ts';
@@ -60,8 +60,14 @@ export function witnessOf(game: IndexedGame, account: Account): Witness | null {
   });
   const steps = [first, ...middle, last];
   const rounds = new Set(steps.flatMap(({ n, rounds: others }) => [n ?? [], others].flat()));
-  const slips = failure.links.map(({ slip }) => slip);
-  return { steps, table: withGuesses(wholeGameTable(game, slips, until, rounds), slips) };
+  const { causes } = failure;
+  const final = wholeGameTable(game, [], Infinity, rounds);
+  // The cells stand as they did at the failure, but who found out is told as on every other page.
+  const table = wholeGameTable(game, causes, until, rounds).map((row) => {
+    const { provers } = final.find((one) => row.verdict !== undefined && rowKey(one) === rowKey(row)) ?? {};
+    return provers ? { ...row, provers } : row;
+  });
+  return { steps, table: withGuesses(table, causes) };
 }
 
 function choiceOf(game: IndexedGame, pair: Pair, until: number): Choice & Focus {

@@ -31,8 +31,7 @@ test('the end-of-game table marks every mistake at its round and player, and mar
       ...(broke ? [{ n, by: officer, rule: broke }] : []),
       ...cells.flatMap((cell) => (cell.broke ? [{ n, by: cell.general, rule: cell.broke }] : [])),
     ]);
-    const links = account.failure?.links.flatMap(({ slip }) => (slip.world ? [] : slip)) ?? [];
-    const unsafe = [...account.mistakes, ...links]
+    const unsafe = account.mistakes
       .filter(({ severity }) => severity === 'unsafe')
       .map(({ by, rule, seq }) => {
         const { letter, re } = record.events[seq - 1];
