@@ -18,13 +18,15 @@ test('a guest tries a general’s seat, which stores nothing and gives way to th
   const before = await stored(bo.page);
   await bo.button('Try your seat').click();
   await bo.stamp('Refuse').click();
-  await expect(bo.prompt).toContainText('no reason to refuse');
+  await expect(bo.desk).toContainText('No promise of yours forbids #2');
   await bo.stamp(/promise$/).click();
   await expect(bo.prompt).toContainText('a delayed letter');
   await expect(bo.stamp('Refuse')).toBeInViewport({ ratio: 1 });
   await look(bo.page, 'try-general', 'phone');
   await bo.stamp(/accept$/).click();
-  await expect(bo.prompt).toContainText('#1 is below the #2 that you promised');
+  await expect(bo.page.getByText('You promised to refuse anything below #2')).toBeVisible();
+  await look(bo.page, 'try-general-split', 'phone');
+  await bo.button('Rewind').click();
   await bo.stamp('Refuse').click();
   await expect(bo.prompt).toContainText('You kept your promise');
   await bo.button('Done').click();
@@ -62,7 +64,8 @@ test('a student tries both roles in the waiting room, unless a briefing follows'
   await lookAround(cy.page, 'try-officer');
   await change(cy.page, LOOKS[1]);
   await cy.stamp('Propose 06:00').click();
-  await expect(cy.prompt).toContainText('may have accepted 09:00 too');
+  await expect(cy.page.getByRole('heading', { name: '09:00 and 06:00 can both be chosen' })).toBeVisible();
+  await cy.button('Rewind').click();
   await cy.stamp('Propose 09:00').click();
   await expect(cy.prompt).toContainText('the only safe time');
 

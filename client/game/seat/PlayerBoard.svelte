@@ -285,8 +285,6 @@
       <InstructorHint words={shownHint.words} />
     {:else if shownHint !== undefined}
       {shownHint.words}
-    {:else if retry?.isWrong}
-      <span class="fault-text">{m.try_wrong()}</span>{sentenceGap()}{retry.words}
     {:else if retry}
       {retry.words || sentences([mishap, prompt])}
     {:else if inbox.open === null && inbox.waiting > 0 && waits}

@@ -36,8 +36,6 @@ export interface MoveRetry<Command extends Move = Move> extends ReplayedDesk {
   readonly wait?: () => void;
   /** The outcome of the last attempt. It replaces the desk's prompt. */
   readonly words: string;
-  /** Those words say why the attempt breaks a rule. */
-  readonly isWrong?: boolean;
   readonly top: Snippet;
   /** Takes the place of the stamps once the move has been put right. */
   readonly next: Snippet | null;

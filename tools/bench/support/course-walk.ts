@@ -33,7 +33,7 @@ const SCRIPTS: Readonly<Partial<Record<Item['id'], string>>> = {
   'no-promise': '> refuse lower',
   argument: '07:00 07:00 overlap reports promise highest',
   'who-knows': 'answer onward P1 answer onward P2 answer onward',
-  'one-round': 'ask ask wait wait propose wait prove',
+  'one-round': 'ask ask wait wait propose wait return prove',
   'one-seat': 'd11 d12 lose l13 deliver d11 d12 c01 d22 d23 d22 d23 > d21 d22 d11 s10 d11 d12 d21 lead1 d11 d12',
   'two-endings': 'tC vCB4 aCB4-1 > oA aAB3-2 tC vCB4 > empty',
   'log-repair': 'aAC3-3 aAC3-4 aAC3-5 > aAB3-5 aAB3-4 aAB3-5',

@@ -26,9 +26,13 @@
     press,
   }: { cell: Cell; live: boolean; showsPromise: boolean; press: CellAction | undefined } = $props();
 
-  const { state, request, arrivals = 0, broke, isLink } = $derived(cell);
+  const { state, request, arrivals = 0, broke, isLink, isCited } = $derived(cell);
   const { icon, title, label, detail, brief } = $derived(cellFace(cell, showsPromise, live));
-  const look = $derived(['cell', state, { broke, link: isLink, copied: arrivals > 1, hinted: press?.hinted }]);
+  const look = $derived([
+    'cell',
+    state,
+    { broke, link: isLink, cited: isCited, copied: arrivals > 1, hinted: press?.hinted },
+  ]);
   /** The detail says what the red army did, unless it names a mistake. */
   const isBlow = $derived(cell.blow !== undefined && broke === undefined);
   const isLetter = $derived(['accepted', 'promised', 'refused'].includes(state) && cell.shutBy === undefined);
@@ -163,6 +167,12 @@
       inset 0 0 0 3px var(--valley-deep),
       0 0 0 2px var(--on-valley);
   }
+  /* Its outline lies outside, to leave room for a report. */
+  .cited {
+    box-shadow:
+      0 0 0 2px var(--valley-deep),
+      0 0 0 4px var(--on-valley);
+  }
   .broke {
     background: var(--fault-soft);
     box-shadow: inset 0 0 0 3px var(--fault);
@@ -272,6 +282,7 @@
       border-style: solid;
     }
     .link,
+    .cited,
     .broke {
       border-width: 3px;
     }

@@ -43,7 +43,7 @@ export function cellFace(cell: Cell, showsPromise: boolean, live = false): CellF
 }
 
 function detailOf(cell: Cell, showsPromise: boolean, live: boolean): readonly [detail: string, brief?: string] {
-  const { state, promise, reply, broke, shutBy, isLink, blow } = cell;
+  const { state, promise, reply, broke, shutBy, isLink, isCited, blow } = cell;
   const report = promise?.report;
   if (broke !== undefined) return [FAULTS[broke]()];
   if (blow !== undefined) return [state === 'captured' && typeof blow !== 'string' ? '' : redMoveWords(blow)];
@@ -52,9 +52,10 @@ function detailOf(cell: Cell, showsPromise: boolean, live: boolean): readonly [d
   // Gives no number, because the promise that caused a refusal may have been lower than the latest.
   if (shutBy !== undefined && state === 'refused') return [m.cell_shut_brief()];
   if (shutBy !== undefined && state !== 'accepted') return [m.cell_shut({ n: shutBy }), m.cell_shut_brief()];
-  if (state === 'promised' && report)
+  const spellsOutReport = state === 'promised' || isCited === true;
+  if (spellsOutReport && report)
     return [m.face_report({ pair: pairSign(report) }), live ? pairSign(report) : m.cell_reported(report)];
-  if (state === 'promised') return report === null ? [m.cell_no_report(), m.cell_no_report_brief()] : [''];
+  if (spellsOutReport) return report === null ? [m.cell_no_report(), m.cell_no_report_brief()] : [''];
   if (promise === undefined || state === 'supposed') return [''];
   if (report) return [m.cell_reported({ n: report.n })];
   return [state === 'unknown' || showsPromise ? m.cell_had_promised() : ''];

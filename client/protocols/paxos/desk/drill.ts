@@ -1,31 +1,41 @@
-/** A drill: a few decisions at a battle's desk, with prepared letters. They are sent nowhere and count for nothing. */
+/**
+ * A drill: a few decisions at a battle's desk, with prepared letters. They are sent nowhere and count for nothing. The referee
+ * says which moves are mistakes, so a drill only knows the move that its next letters answer.
+ */
 import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
-import type { Acceptor, Proposer, Seat } from '#shared/engine/game/seats.ts';
-import type { Letter, Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { isRequest, type Letter, type Reply, type Request } from '#shared/protocols/paxos/letters.ts';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import type { PlayerHeader } from '#shared/protocols/paxos/play/header.ts';
+import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
+import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
 import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { eventsOf, type RetryAttempt } from '#shared/protocols/paxos/replay/retry.ts';
+import { m } from '#messages';
+import { currentRequests } from './letters.ts';
 
-export type Attempt = PlayerCommand | 'wait';
+type Unaddressed<L> = L extends Letter ? Omit<L, 'id' | 'to' | 're'> : never;
+
+/** A prepared letter to the player. One that is listed twice arrives as a copy. */
+export type Arrival = Unaddressed<Request | Reply>;
 
 export interface Decision {
-  /** What happens at the seat first, beginning with the last decision's move. */
-  readonly events: readonly PlayerEvent[];
-  /** The desk offers moves of this kind. */
+  readonly arrivals: readonly Arrival[];
+  /** The desk offers moves of this kind. If the referee would object to this one, the player should wait. */
   readonly move: PlayerCommand;
-  /** If this is given, waiting is offered too. Unless it is `right`, the solution is `move`. */
-  readonly waiting?: 'right' | 'wrong';
   readonly question: () => string;
-  /** Why an attempt is wrong. It is left out if the desk offers nothing wrong. */
-  readonly objection?: (attempt: Attempt) => string;
+  /** Explains the game in which `move` loses to the `chosen` time. The player then sees that game even if they wait. */
+  readonly trap?: (chosen: string) => string;
 }
 
 export interface Drill {
   readonly seat: Seat;
   readonly wish: string | null;
+  /** A move that has been made for the player. */
+  readonly opening?: PlayerCommand;
   readonly decisions: readonly Decision[];
-  /** The last move, and what the desk then says. */
-  readonly ending: readonly PlayerEvent[];
+  /** What the desk says after the last move. */
   readonly moral: () => string;
 }
 
@@ -42,27 +52,74 @@ export const headerOf = ({ wish }: Drill): PlayerHeader => ({
   wish,
 });
 
-export const delivered = (letter: Letter): PlayerEvent => ({ at: 0, type: 'delivered', letter });
+export const idOf = ({ from, kind, n }: Arrival): string => `${from} ${kind} ${n}`;
 
-/** An officer's prepares, or with a `value` their proposals. A reply names its request by `requestId`. */
-export function requests(from: Proposer, n: number, value?: string): readonly PlayerEvent[] {
-  const content = value === undefined ? ({ kind: 'prepare' } as const) : ({ kind: 'accept', value } as const);
-  return GENERALS.map((to) => ({
-    at: 0,
-    type: 'sent',
-    letter: { id: requestId(content.kind, n, to), from, to, n, ...content },
-  }));
+/** Addresses a decision's letters to the player, and each reply to the request that they really sent. */
+export function deliveriesTo({ seat, sent }: PlayerView, decision: Decision | undefined): readonly PlayerEvent[] {
+  return (decision?.arrivals ?? []).map((arrival) => {
+    const kind = arrival.kind === 'accepted' ? 'accept' : 'prepare';
+    const request = sent
+      .filter(isRequest)
+      .find((one) => one.kind === kind && one.n === arrival.n && one.to === arrival.from);
+    const letter = { ...arrival, id: idOf(arrival), to: seat, ...(request && { re: request.id }) } as Letter;
+    return { at: 0, type: 'delivered', letter };
+  });
 }
 
-export const requestId = (kind: 'prepare' | 'accept', n: number, to: Acceptor): string => `${kind} ${n} ${to}`;
-
-export function promise(from: Acceptor, to: Proposer, n: number, accepted: Pair | null): PlayerEvent {
-  const re = requestId('prepare', n, from);
-  return delivered({ id: `re ${re}`, from, to, kind: 'promise', n, accepted, re });
+/** The player's log once they have made this many decisions. */
+export function logAfter(drill: Drill, made: number): readonly PlayerEvent[] {
+  const view = newView(headerOf(drill), drill.seat);
+  const log: PlayerEvent[] = [];
+  function take(events: readonly PlayerEvent[]): void {
+    log.push(...events);
+    events.reduce(viewEvent, view);
+  }
+  if (drill.opening) take(eventsOf(view, drill.opening));
+  for (const decision of drill.decisions.slice(0, made)) {
+    take(deliveriesTo(view, decision));
+    if (isAllowed(view, decision.move)) take(eventsOf(view, decision.move));
+  }
+  take(deliveriesTo(view, drill.decisions[made]));
+  return log;
 }
 
-export function isSolution(attempt: Attempt, { move, waiting }: Decision): boolean {
-  if (attempt === 'wait' || waiting === 'right') return attempt === 'wait' && waiting === 'right';
-  if (attempt.type === 'answer' && move.type === 'answer') return attempt.reply?.kind === move.reply?.kind;
-  return attempt.type === move.type && (!('value' in move) || ('value' in attempt && attempt.value === move.value));
+const isAllowed = (view: PlayerView, move: PlayerCommand): boolean => hintsOn(view, move).length === 0;
+
+/** Whether a move amounts to waiting: it answers with silence, or sends the current request again. */
+function isWaiting(view: PlayerView, attempt: PlayerCommand): boolean {
+  if (attempt.type === 'answer') return attempt.reply === null;
+  return currentRequests(view).some(({ kind, n }) => kind === attempt.type && n === attempt.n);
+}
+
+/** Whether the referee allows an attempt, and the drill's next letters can follow it. */
+export function leadsOn(view: PlayerView, attempt: RetryAttempt, { move }: Decision): boolean {
+  if (attempt === 'nothing') return !isAllowed(view, move);
+  if (!isAllowed(view, attempt)) return false;
+  if (!isAllowed(view, move)) return isWaiting(view, attempt);
+  switch (attempt.type) {
+    case 'prepare':
+    case 'accept':
+      return move.type === attempt.type && move.n === attempt.n && move.to.every((one) => attempt.to.includes(one));
+    case 'answer':
+      return move.type === 'answer' && move.re === attempt.re && move.reply?.kind === attempt.reply?.kind;
+    case 'claim':
+    case 'announce':
+    case 'order':
+      return move.type === 'claim' && move.value === attempt.value;
+    case 'write':
+      return false;
+  }
+}
+
+/** Why an attempt that breaks no rule leads nowhere. */
+export function standstillWords(view: PlayerView, attempt: RetryAttempt, { move }: Decision): string {
+  const { highest } = view.proposer;
+  if (attempt === 'nothing' || isWaiting(view, attempt)) {
+    if (move.type === 'answer') return m.drill_silence();
+    const facts = { how: attempt === 'nothing' ? 'wait' : 'resend', n: highest };
+    return isRefused(view) ? m.drill_outbid(facts) : m.drill_enough(facts);
+  }
+  if (attempt.type === 'order' && attempt.value === null) return m.drill_hold();
+  const startsOver = attempt.type === 'prepare' && move.type !== 'prepare' && attempt.n > highest;
+  return startsOver ? m.drill_starts_over({ n: highest }) : m.drill_other();
 }

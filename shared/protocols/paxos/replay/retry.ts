@@ -97,11 +97,13 @@ export function solutionFor(log: PlayerLog, mistake: PlayerMistake): PlayerComma
 }
 
 /** What a right move would have added to the player's table and notebook. */
-export function eventsOf({ at, seat, received, notebook }: PlayerView, command: PlayerCommand): readonly PlayerEvent[] {
+export function eventsOf(view: PlayerView, command: PlayerCommand): readonly PlayerEvent[] {
+  const { at, seat, sent, received, notebook } = view;
+  const id = `retry ${sent.length}`;
   if (command.type === 'answer') {
     const request = received.get(command.re)?.letter;
     if (request === undefined || !isRequest(request)) return [];
-    const reply = command.reply && toReply(command.reply, request, 'retry');
+    const reply = command.reply && toReply(command.reply, request, id);
     return [{ at, type: 'answered', re: command.re, notebook: applyNotebookChange(notebook, command.entry), reply }];
   }
   if (!isProposer(seat) || (command.type !== 'prepare' && command.type !== 'accept')) return [];
@@ -109,7 +111,7 @@ export function eventsOf({ at, seat, received, notebook }: PlayerView, command: 
   return command.to.map((to) => ({
     at,
     type: 'sent',
-    letter: { id: `retry ${to}`, from: seat, to, n: command.n, ...content },
+    letter: { id: `${id} ${to}`, from: seat, to, n: command.n, ...content },
   }));
 }
 

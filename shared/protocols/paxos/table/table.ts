@@ -44,6 +44,8 @@ export interface Cell {
   readonly isOnlyWritten?: boolean;
   /** This general links two rounds, by accepting the earlier and promising the later. */
   readonly isLink?: boolean;
+  /** The text beside the table is about this cell, which is therefore outlined and spells out its report. */
+  readonly isCited?: boolean;
   readonly blow?: RedArmyAction;
 }
 

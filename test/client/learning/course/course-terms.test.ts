@@ -106,9 +106,9 @@ describe.each([
   test.each([
     ['an army has two seats', /Each has an officer, .* and a general/],
     ['a letter can be copied', /messages are lost, late or copied/],
-    ['a copied reply counts once', /One is a copy/],
-    ['acceptances count only under one number', /Different numbers don’t add up/],
-    ['a reply counts only in its own round', /It is stale/],
+    ['a copied reply counts once', /A copy counts once/],
+    ['acceptances count only under one number', /different numbers, which don’t add up/],
+    ['a reply counts only in its own round', /Only promises for #4 count/],
     ['a raid can reset an officer’s number', /Officers store their numbers too, or a raid would reset them/],
   ])('teaches that %s before the workshop tests it', (_, sentence) => {
     const before = items.slice(
