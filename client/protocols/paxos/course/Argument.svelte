@@ -6,6 +6,7 @@
   import { progress } from '#client/learning/progress/progress.svelte.ts';
   import Note from '#client/learning/puzzles/Note.svelte';
   import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import Star from '#client/ui/parts/Star.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
   import { CHOSEN, GENERALS, LINKS, PREDICTIONS, TIMES, WISH, type Claim } from './argument.ts';
@@ -27,9 +28,13 @@
   const prediction = $derived(PREDICTIONS[index]);
   const link = $derived(LINKS[index - PREDICTIONS.length]);
   const refutation = $derived(link?.claims.find(({ id }) => id === wrong)?.refutation);
-  const chain = $derived(
-    LINKS.slice(0, Math.max(0, index - PREDICTIONS.length)).flatMap(({ claims }) => claims.filter(isRight)),
-  );
+  /** The right answers that stand beneath the picture: the last prediction, and then the links so far. */
+  const settled = $derived.by(() => {
+    const predicted = PREDICTIONS[index - 1];
+    if (predicted !== undefined) return [m.argument_carries(predicted.next)];
+    const links = LINKS.slice(0, Math.max(0, index - PREDICTIONS.length));
+    return links.flatMap(({ claims }) => claims.filter(isRight)).map(({ words }) => words());
+  });
   const heading = $derived(prediction ? m.argument_predict() : (link?.question() ?? m.highest_proof_heading()));
 
   function isRight({ refutation }: Claim): boolean {
@@ -67,11 +72,19 @@
         onask={undefined}
       />
     {/if}
-    {#if chain.length > 0 && refutation === undefined}
-      <ol class={link === undefined ? 'card pad-4 stack-1' : 'so-far small'}>
-        {#each chain as { id, words } (id)}<li>{words()}</li>{/each}
-      </ol>
-    {/if}
+    <div aria-live="polite">
+      {#if index === QUESTIONS}
+        <ol class="card pad-4 stack-1">
+          {#each settled as words (words)}<li>{words}</li>{/each}
+        </ol>
+      {:else if settled.length > 0 && refutation === undefined}
+        <ul class="so-far small">
+          {#each settled as words (words)}
+            <li class="item-line"><Icon name="check" />{words}</li>
+          {/each}
+        </ul>
+      {/if}
+    </div>
   {/snippet}
 
   <div class="no-gap" role="status">
@@ -79,8 +92,6 @@
       <Note tone="bad">
         {refutation?.words() ?? (wrong === WISH ? m.argument_own_why() : m.argument_old_why())}
       </Note>
-    {:else if index > 0 && index < QUESTIONS}
-      {#key index}<p class="right bold">{m.question_right()}</p>{/key}
     {/if}
   </div>
   {#if prediction !== undefined}
@@ -126,11 +137,11 @@
     padding-inline-start: 2.2em;
     list-style: decimal;
   }
-  .right {
-    color: var(--army-3);
-  }
   .so-far {
     margin-top: var(--s-2);
+  }
+  .so-far :global(.icon) {
+    color: var(--army-3);
   }
   .equal-columns {
     gap: var(--s-2);

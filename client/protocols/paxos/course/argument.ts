@@ -29,27 +29,31 @@ const ACCEPTS: Deed = { state: 'accepted' };
 const LOST: Deed = { state: 'captured' };
 const REFUSES: Deed = { state: 'refused' };
 const reportsAndAccepts = (report: Pair | null): Deed => ({ state: 'accepted', promise: { report } });
+const cited = (deed: Deed): Deed => ({ ...deed, isCited: true });
 
 /** Lays rounds out as a table, and marks those that a majority has accepted. */
-function gameOf(...rounds: readonly (readonly [pair: { n: number; value: string | null }, ...Deed[]])[]): Table {
+function gameOf(...rounds: readonly (readonly [round: Pick<Row, 'n' | 'value' | 'broke'>, ...Deed[]])[]): Table {
   const isChosen = ([, ...deeds]: (typeof rounds)[number]): boolean =>
     deeds.filter(({ state }) => state === 'accepted').length >= quorumOf(GENERALS.length);
   return rounds.map((round): Row => {
-    const [{ n, value }, ...deeds] = round;
+    const [{ n, value, broke }, ...deeds] = round;
     const verdict = round === rounds.find(isChosen) ? 'chosen' : 'clash';
     const cells = deeds.map((deed, i) => ({ general: acceptorOf(i + 1), ...deed }));
-    return { n, value, officer: null, cells, ...(isChosen(round) && { verdict }) };
+    return { n, value, broke, officer: null, cells, ...(isChosen(round) && { verdict }) };
   });
 }
 
 const RIVAL = { n: 3, value: WISH };
 const WON = [CHOSEN, NONE, ACCEPTS, ACCEPTS] as const;
-const REVIVED = gameOf([LEFTOVER, ACCEPTS, NONE, NONE], WON, [
-  { n: 3, value: LEFTOVER.value },
-  reportsAndAccepts(LEFTOVER),
-  reportsAndAccepts(CHOSEN),
-  NONE,
-]);
+
+/** Round 3 follows general 1's report instead of this one from general 3. */
+const revivedDespite = (shared: Deed): Table =>
+  gameOf([LEFTOVER, ACCEPTS, NONE, NONE], WON, [
+    { n: 3, value: LEFTOVER.value },
+    cited(reportsAndAccepts(LEFTOVER)),
+    NONE,
+    shared,
+  ]);
 
 export interface Claim {
   readonly id: string;
@@ -69,7 +73,10 @@ const wrong = (id: string, words: () => string, why: () => string, game: Table):
   refutation: { words: why, game },
 });
 
-/** The right claims stand in different places, so that no habit of pressing finds them all. */
+/**
+ * The right claims stand in different places, so that no habit of pressing finds them all. The links are asked beside the
+ * third round's promises, so the shared general is general 3 in every game.
+ */
 export const LINKS: readonly Link[] = [
   {
     question: m.argument_meets,
@@ -78,9 +85,14 @@ export const LINKS: readonly Link[] = [
         'everyone',
         m.argument_everyone,
         m.argument_everyone_why,
-        gameOf(WON, [RIVAL, reportsAndAccepts(null), ACCEPTS, NONE]),
+        gameOf(WON, [RIVAL, cited(reportsAndAccepts(null)), NONE, ACCEPTS]),
       ),
-      wrong('announced', m.argument_announced, m.argument_announced_why, gameOf(WON, [RIVAL, ACCEPTS, ACCEPTS, NONE])),
+      wrong(
+        'announced',
+        m.argument_announced,
+        m.argument_announced_why,
+        gameOf(WON, [{ ...RIVAL, broke: 'O1' }, ACCEPTS, NONE, ACCEPTS]),
+      ),
       { id: 'overlap', words: m.argument_overlap },
     ],
   },
@@ -91,7 +103,7 @@ export const LINKS: readonly Link[] = [
         'knows',
         m.argument_knows,
         m.argument_knows_why,
-        gameOf([CHOSEN, NONE, ACCEPTS, LOST], [RIVAL, reportsAndAccepts(null), NONE, reportsAndAccepts(null)]),
+        gameOf([CHOSEN, NONE, LOST, cited(ACCEPTS)], [RIVAL, reportsAndAccepts(null), reportsAndAccepts(null), NONE]),
       ),
       { id: 'reports', words: m.argument_reports },
       wrong(
@@ -99,8 +111,8 @@ export const LINKS: readonly Link[] = [
         m.argument_blocks,
         m.argument_blocks_why,
         gameOf(
-          [CHOSEN, NONE, ACCEPTS, LOST],
-          [{ n: 3, value: null }, { state: 'promised', promise: { report: null } }, REFUSES, LOST],
+          [CHOSEN, NONE, LOST, ACCEPTS],
+          [{ n: 3, value: null }, { state: 'promised', promise: { report: null } }, LOST, cited(REFUSES)],
         ),
       ),
     ],
@@ -113,7 +125,10 @@ export const LINKS: readonly Link[] = [
         'ordered',
         m.argument_ordered,
         m.argument_ordered_why,
-        gameOf([CHOSEN, NONE, ACCEPTS, ACCEPTS], [RIVAL, reportsAndAccepts(null), reportsAndAccepts(null), NONE]),
+        gameOf(
+          [CHOSEN, NONE, ACCEPTS, cited({ ...ACCEPTS, blow: 'late' })],
+          [RIVAL, reportsAndAccepts(null), NONE, cited(reportsAndAccepts(null))],
+        ),
       ),
       wrong(
         'once',
@@ -126,8 +141,13 @@ export const LINKS: readonly Link[] = [
   {
     question: m.argument_differ,
     claims: [
-      wrong('first', m.argument_first, m.argument_first_why, REVIVED),
-      wrong('commonest', m.argument_commonest, m.argument_commonest_why, REVIVED),
+      wrong('first', m.argument_first, m.argument_first_why, revivedDespite(reportsAndAccepts(CHOSEN))),
+      wrong(
+        'commonest',
+        m.argument_commonest,
+        m.argument_commonest_why,
+        revivedDespite(cited(reportsAndAccepts(CHOSEN))),
+      ),
       { id: 'highest', words: m.argument_highest },
     ],
   },
