@@ -3,7 +3,6 @@
   import { planOf } from '#shared/protocols/paxos/puzzles/design.ts';
   import {
     buyerKnownTo,
-    customerOf,
     isSettled,
     isStalled,
     SALE,
@@ -14,8 +13,6 @@
   } from '#shared/protocols/paxos/puzzles/sale.ts';
   import { workshop } from '#shared/protocols/paxos/puzzles/workshop.ts';
   import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
-  import NetworkPicture from '#client/learning/course/NetworkPicture.svelte';
-  import { broadcast } from '#client/learning/course/opening-messages.ts';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
   import { progress } from '#client/learning/progress/progress.svelte.ts';
   import { solutionTo } from '#client/learning/progress/solutions.ts';
@@ -77,10 +74,7 @@
   function play(id: string): void {
     if (SALE.legalMove(setup, position, id) !== undefined) ids = [...ids, id];
     if (stage === 'sell') buyer = buyerKnownTo(setup, position, 1) ?? buyer;
-    const [sold] = position.chosen;
-    if (stage !== 'lead' || sold === undefined) return;
-    buyer = customerOf(sold.value);
-    stage = 'end';
+    if (stage === 'lead' && isSold) stage = 'end';
   }
 
   function elect(server: number): void {
@@ -99,10 +93,7 @@
 
 <h1 class="hidden">{m.course_item_one_seat()}</h1>
 {#if stage === 'end'}
-  <Screen heading={m.sale_end_heading()} isFitted>
-    {#snippet picture()}
-      <div class="picture"><NetworkPicture messages={broadcast(buyer, customerName(buyer), () => 'delivered')} /></div>
-    {/snippet}
+  <Screen heading={m.sale_end_heading()} isFitted board={{ picture: saleBoardPosition(sale, tap) }}>
     <p>{m.sale_uses()}</p>
     {#snippet actions()}
       <NextInCourse after="one-seat" />
@@ -173,18 +164,5 @@
   .taps > [aria-pressed='false'] {
     color: var(--ink-2);
     font-weight: 400;
-  }
-  .picture {
-    display: grid;
-    place-items: center;
-    container-type: size;
-  }
-  .picture > :global(*) {
-    width: min(100% - 2rem, 50vh);
-  }
-  @supports (width: 1cqi) {
-    .picture > :global(*) {
-      width: min(100cqw - 2rem, 108cqh);
-    }
   }
 </style>

@@ -58,6 +58,19 @@ describe('the steps that are left after the workshop', () => {
   });
 });
 
+test('the last seat ends on what each replica really holds', async () => {
+  render(OneSeat);
+  async function play(ids: string): Promise<void> {
+    for (const id of ids.split(' ')) await tap(document.querySelector(`[data-move=${id}]`));
+  }
+  await play('d11 d12 d11 d12 d22 d23 d22 d23');
+  await tap('Can you stall it?');
+  await play('d21 d22 d11 s10 d11 d12 d21 lead2 s20 d21 d22 d21 d22');
+  expect(screen.getByRole('heading', { name: 'You saved the seat' })).toBeTruthy();
+  const holdsBob = (seat) => document.querySelector(`[data-seat=${seat}]`).textContent.includes('Bob');
+  expect(['A1', 'A2', 'A3'].map(holdsBob)).toEqual([true, true, false]);
+});
+
 describe('the rules of the last seat', () => {
   /** Under this design, a replica refuses an accept whose prepare it hasn't seen. */
   function designStrictly() {
