@@ -140,14 +140,11 @@ function officerLines(game: Game, officer: number, idle: string): readonly CampL
     }));
     return [...counted, { entry: m.puzzle_believes(misled), look: 'alarm' }];
   }
-  // Once the game has moved on from an officer who is proposing, its empty reports are only clutter.
-  const isFinished = hasPromises(game.plan) && value !== null && game.position.last?.move.officer !== officer;
-  const reports = isFinished ? heard.filter(({ accepted }) => accepted !== null) : heard;
   return [
     value === null
       ? { entry: m.puzzle_replies({ n, got: heard.length, count: repliesNeeded(game) }), look: 'note' }
       : { label: m.puzzle_proposes(), entry: proposalLabel(game.plan, { n, value }) },
-    ...reports.map((report) => reportLine(game.plan, report)),
+    ...heard.map((report) => reportLine(game.plan, report)),
   ];
 }
 

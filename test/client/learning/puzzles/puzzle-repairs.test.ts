@@ -68,7 +68,7 @@ test.each([
 
 describe('the no-promise puzzle, in which the student invents the promise', () => {
   test.each(seedsFrom(1, 60))(
-    'rewinds any win to the stale accept, and names the promise only once it is found: seed %i',
+    'rewinds any win to the stale accept, names the promise only once it is found, and keeps the report that it protects: seed %i',
     async (seed) => {
       const win = randomWin(paxosKit.model.puzzle('no-promise'), seed);
       open('no-promise', `choose ${win.map(paxosKit.model.moveId).join('.')} `);
@@ -82,6 +82,7 @@ describe('the no-promise puzzle, in which the student invents the promise', () =
         await press(name);
       }
       expect(text()).toContain('You’ve invented the promise');
+      expect(card('P2')).toMatch(new RegExp(`general ${general}\\s*reports nothing`));
       expect(Object.values(progress.kept.concepts)).toEqual([{ asked: 1, recent: [true] }]);
     },
   );
