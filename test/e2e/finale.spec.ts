@@ -35,7 +35,7 @@ test('a student completes the proof and takes the exam', async ({ page }) => {
   await check(page, 'the reports of a majority');
   await press(/^#4/, 'Continue');
   await ask(1, 2, 5);
-  await press(/^#5/, 'Continue', /^Its highest report/, 'Continue');
+  await press(/^#5/, 'Continue', /^Its highest-numbered report/, 'Continue');
 
   await page.goto('/course/exam');
   const { seed } = await page
