@@ -32,7 +32,9 @@
                 {#snippet children(HomeworkList)}<HomeworkList view={{ code, homework }} {name} />{/snippet}
               </Later>
             {/snippet}
-            {#snippet instead(name: string, label?: string)}<DeviceButton kind="enter" {name} {label} />{/snippet}
+            {#snippet instead(name: string, label?: string, onskip?: () => void)}
+              <DeviceButton kind="enter" {name} {label} {onskip} />
+            {/snippet}
           </EnterByCode>
         {:else}
           <Joined title={m.class_title({ code: formatCode(code) })} screen={lazyClassPage} {prefetch}>

@@ -137,6 +137,7 @@ const REQUESTS: Table<Requests> = {
   offerPin: 'anyone',
   pair: 'anyone',
   namesake: 'anyone',
+  dropName: 'anyone',
   beginSignIn: 'anyone',
   finishSignIn: 'anyone',
   accountLink: 'anyone',

@@ -1,4 +1,5 @@
 /** A class as its instructor or a student sees it. Like a room's view, it contains only the fields listed here. */
+import type { FlaggedCell } from '../class/marks/conflicts.ts';
 import type { CountableActivity } from '../class/marks/activities.ts';
 import type { CountingStatus } from '../class/state/counting.ts';
 import type { Person, RecordId, SeatPlace, Student } from '../class/model/people.ts';
@@ -9,7 +10,7 @@ import type { BattlesResult } from '../class/marks/battles-result.ts';
 import type { Struggle } from '../class/marks/diagnosis.ts';
 import type { WorksheetScore } from '../class/marks/scope-marks.ts';
 import type { DashboardDiscussion, StudentDiscussion } from '../class/questions/discussion-views.ts';
-import type { ColumnId, DiagnosedMarks, GradebookState } from '../class/model/marks.ts';
+import type { DiagnosedMarks, GradebookState } from '../class/model/marks.ts';
 import type { RosterEntry, StudentKey } from '../class/students/roster.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { LessonRole } from '../learning/lessons/goals.ts';
@@ -281,7 +282,7 @@ export interface DashboardView {
   readonly marching?: true;
   readonly students: readonly StudentOfClass[];
   /** The cells with two tries, or with work in doubt, that nobody has looked at. */
-  readonly flagged?: readonly { readonly record: RecordId; readonly column: ColumnId }[];
+  readonly flagged?: readonly FlaggedCell[];
   /** The unknown devices that are connected, and wait to be let into the locked class. */
   readonly lockedOut?: readonly Pick<StudentOfClass, 'student' | 'name' | 'record' | 'key'>[];
   /** Codes, in order of opening. */

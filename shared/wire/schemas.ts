@@ -252,10 +252,11 @@ export function requestSchemas(protocols: BaseProtocols) {
       mustTie: v.exactOptional(v.boolean()),
     }),
     attend: v.strictObject({ code, name: rawName, token, identifier, namesake, returning }),
-    /** These three take a student's own token. */
+    /** These four take a student's own token. */
     offerPin: v.strictObject({ code, token }),
     pair: v.strictObject({ code, token, pin: v.pipe(v.string(), v.regex(/^\d{8}$/)), name: v.exactOptional(rawName) }),
     namesake: v.strictObject({ code, token }),
+    dropName: v.strictObject({ code, token }),
     claim: v.strictObject({ code, name: rawName, token, again: v.boolean(), identifier }),
     /** `room`: the code of a room that belongs to no class. */
     answerClaim: v.strictObject({ claim, admit: v.boolean(), room: code }),

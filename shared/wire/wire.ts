@@ -145,6 +145,8 @@ interface Data {
   readonly pair: Joined;
   /** `flagged`: the device has handed in work, which stays under the name. */
   readonly namesake: { readonly flagged?: true };
+  /** `dropped`: the device had done nothing, and its token is no longer valid. */
+  readonly dropName: { readonly dropped?: true };
   /** `in`: the token is now valid for this student in the class. */
   readonly claim: Provisional & { readonly in: boolean };
   readonly answerClaim: object;

@@ -278,6 +278,7 @@ test('a namesake says so after answering, and from the gradebook’s cell become
   await expect(page.getByRole('dialog')).toContainText('Says it’s another student with this name');
   await instructor.button('Not Ana’s…').last().click();
   await press(page, 'Make it a new student');
+  await press(page, 'Yes, take its work from Ana');
   await expect(page.getByRole('dialog')).toContainText('That device is now a student of its own');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('row', { name: /Ana \(2\)/ })).toBeVisible();

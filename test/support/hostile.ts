@@ -88,6 +88,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['offerPin', { code: 'ZZZZ99', token: TOKEN }],
   ['pair', { code: 'ZZZZ99', token: TOKEN, pin: '12345678' }],
   ['namesake', { code: 'ZZZZ99', token: TOKEN }],
+  ['dropName', { code: 'ZZZZ99', token: TOKEN }],
   ['uploads', { command: { type: 'add', title: 'Lab', marks: [{ record: 'r1', mark: 80, seen: null }] } }],
   ['records', { command: { type: 'settle', record: 'r1', column: 'meeting_1', seen: ['s1', 's2'], counts: 's2' } }],
   ['records', { command: { type: 'move-work', record: 'r1', who: 's2', to: 'r2' } }],

@@ -28,9 +28,15 @@ export function watchTicket(model: ClassModel, viewOf: () => DashboardView) {
   const choices = $state({ showsAnswers: false, column: null as number | null });
 
   function changes(): string | null {
-    const { marking, students, agenda, ticket } = view;
+    const { marking, records, students, agenda, ticket } = view;
     if (model.status.state !== 'online') return null;
-    return [marking.changes, students.length, agenda.steps[agenda.at]?.minutes, ticket.own.length].join();
+    return [
+      marking.changes,
+      records.changes,
+      students.length,
+      agenda.steps[agenda.at]?.minutes,
+      ticket.own.length,
+    ].join();
   }
   const fetched = new LiveQuery(() => model.request('ticketAnswers', {}), changes, {
     pause: ({ rows }) => Math.max(PAUSE_MS.least, PAUSE_MS.perStudent * Object.keys(rows).length),

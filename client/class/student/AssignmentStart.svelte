@@ -159,8 +159,8 @@
   </div>
 {/snippet}
 
-{#snippet useCode()}
-  {#if !isUsedHere}<DeviceButton kind="enter" {name} label={m.door_yes_code()} />{/if}
+{#snippet useCode(onskip: () => void)}
+  {#if !isUsedHere}<DeviceButton kind="enter" {name} label={m.door_yes_code()} {onskip} />{/if}
 {/snippet}
 
 {#snippet closed()}
@@ -244,7 +244,8 @@
     <div class="stack-1 ruled">
       <p class="wrap-2">
         <a class="button" href={withBase(`/class/${code}`)}>{m.assignment_class()}</a>
-        <DeviceButton kind={live.terms?.provisional ? 'unknown' : 'add'} />
+        <DeviceButton kind="add" />
+        {#if live.terms?.provisional}<DeviceButton kind="unknown" />{/if}
         {#if hasLink}
           <button class="button" aria-describedby={uid} onclick={signOut}>{m.class_sign_out()}</button>
         {:else}

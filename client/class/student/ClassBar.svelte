@@ -62,7 +62,8 @@
         </p>
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={onmarks}>{m.own_term()}</button>
-      <DeviceButton kind={view.provisional ? 'unknown' : 'add'} />
+      <DeviceButton kind="add" />
+      {#if view.provisional}<DeviceButton kind="unknown" />{/if}
       <button class="button" onclick={onswitch}>{m.door_switch()}</button>
       <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={signOut}>{m.class_sign_out()}</SureButton>
       <p class="quiet small" id={uid}>{signOutWords(isLink)}</p>

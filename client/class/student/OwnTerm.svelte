@@ -37,12 +37,13 @@
 {:else}
   {const book = $derived(reply.gradebook)}
   {const [row] = $derived(book.rows)}
-  {#if book.partial || view.provisional}<PartialMarks {view} />{/if}
+  {const isPartial = $derived(book.partial ?? view.provisional)}
+  {#if isPartial}<PartialMarks {view} />{/if}
   {#if row === undefined || book.columns.length === 0}
-    {#if !book.partial}<p class="quiet">{m.own_term_empty()}</p>{/if}
+    {#if !isPartial}<p class="quiet">{m.own_term_empty()}</p>{/if}
   {:else}
     {const average = $derived(averageOf(book, row, book.gradeBy))}
-    {#if !book.partial}
+    {#if !isPartial}
       <div>
         <p>
           <b>{m.term_average()}</b>

@@ -7,7 +7,7 @@
     type GradebookRow,
     type HomeworkColumn,
   } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '#shared/class/model/marks.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/model/marks.ts';
   import type { StudentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '#messages';
@@ -16,6 +16,7 @@
   import Fold from '../../ui/parts/Fold.svelte';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { columnDetail, columnWords } from '../../ui/words/gradebook.ts';
+  import { markKindWords } from '../../ui/words/marks.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import ActivityList from '../results/ActivityList.svelte';
   import CellMarks from '../results/CellMarks.svelte';
@@ -48,6 +49,8 @@
     return extension > until || view.homework.some((one) => one.assignment === assignment && one.until === extension);
   }
 
+  const ownKindWords = (kind: MarkKind): string => m.device_mark_here({ kind: markKindWords(kind) });
+
   /** A term has many columns, and the server may have to load each, so their work is fetched only as the page scrolls. */
   let isNear = $state(false);
   let isUnfolded = $state(false);
@@ -75,10 +78,10 @@
       {m.own_term_left_out()}
     </p>
   {/if}
-  {#if row.withheld?.includes(column.id)}
+  {#if row.withheld?.includes(column.id) === true || (view.provisional && row.marks[index] === null)}
     <p class="muted">{m.book_not_shown()}</p>
   {:else if !column.sealed}
-    <CellMarks {book} {row} {column} work={work.answer} />
+    <CellMarks {book} {row} {column} work={work.answer} kindWords={view.provisional && ownKindWords} />
   {/if}
   {#if column.kind === 'meeting' && column.meeting in view.corrections && row.marks[index]}
     <p class="note">{m.marks_key_corrected()}</p>

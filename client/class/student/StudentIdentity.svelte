@@ -19,7 +19,7 @@
   import { m } from '#messages';
   import { requireFreshSignIn } from '../../platform/net/campus-account.ts';
   import { formatCode } from '../../platform/net/credentials.ts';
-  import { previewLink, signIn } from '../../platform/net/student-requests.ts';
+  import { dropName, previewLink, signIn } from '../../platform/net/student-requests.ts';
   import { forgetOpenedLink, takeOpenedLink, takeOpenedPin, type OpenedLink } from '../../platform/net/link-secrets.ts';
   import { tellOtherTabs } from '../../platform/net/other-tabs.ts';
   import { withRetry, type Failure } from '../../platform/net/retry-when-busy.ts';
@@ -55,9 +55,20 @@
   let deviceTask = $state.raw<DeviceTask | null>(null);
   provideDeviceDialog((task) => (deviceTask = task));
 
+  /** The credential that this tab has switched away from. */
+  let released: Credential | null = null;
+
   function refresh(): void {
     credential = classCredentials.recall(code);
+    if (credential !== null) dropReleased();
   }
+
+  /** This waits until the tab has moved on, because its user may yet come back to the same name. */
+  function dropReleased(): void {
+    if (released !== null && released.token !== credential?.token) void dropName(released);
+    released = null;
+  }
+  onDestroy(dropReleased);
 
   const identity: IdentityControls = {
     get credential() {
@@ -66,6 +77,7 @@
     refresh,
     release: () => {
       requireFreshSignIn();
+      released = credential;
       classCredentials.release(code);
       refresh();
     },

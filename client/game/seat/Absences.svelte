@@ -16,8 +16,10 @@
   const clock = new PolledValue(() => desk.now());
 
   const you = $derived(desk.room?.view?.you);
+  /** A student who has changed devices may have left a seat under their own name. */
+  const others = $derived([...cast.names].filter(([seat, name]) => seat !== you?.seat && name !== you?.name));
   const namesOf = (absence: 'away' | 'bot'): readonly string[] =>
-    [...cast.names].flatMap(([seat, name]) => (seat !== you?.seat && absenceOf(seat) === absence ? name : []));
+    others.flatMap(([seat, name]) => (absenceOf(seat) === absence ? name : []));
   const covered = $derived(namesOf('bot'));
   /** A connection that drops again soon afterwards gives the seat back to the bot. */
   const isCovered = $derived(you?.seat ? absenceOf(you.seat) === 'bot' : false);

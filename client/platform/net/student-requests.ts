@@ -2,7 +2,7 @@
 import { withoutNumber } from '#shared/engine/room/names.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import { rememberBalancerKey } from './balancer-key.ts';
-import { rememberName, rememberRoomCredential } from './credentials.ts';
+import { rememberName, rememberRoomCredential, type Credential } from './credentials.ts';
 import { withJoinToken } from './join-requests.ts';
 import { tryTokens } from './link-secrets.ts';
 import { sharedRequester } from './kept-connections.ts';
@@ -43,6 +43,12 @@ export async function pairDevice(code: string, pin: string, name = ''): Promise<
   const reply = needsNewToken ? await withJoinToken(`${code}/pin`, '', pair) : joined;
   if (reply.ok) classCredentials.remember(reply, reply.name);
   return reply;
+}
+
+/** Tells the class that this browser has given up a name. If nothing was done under it, both forget it. */
+export async function dropName({ code, token }: Credential): Promise<void> {
+  const reply = await sharedRequester(code)('dropName', { code, token });
+  if (reply.ok && reply.dropped) classCredentials.drop({ code, token });
 }
 
 /** Fetches the details of an assignment. `as`: a student's token, to get their name and their own deadline. */

@@ -61,6 +61,14 @@ export const DEVICE_HANDLERS = {
     const device = names.deviceWith(hashToken(token));
     return device === null ? refused('bad-token') : { ok: true, ...(await admission.declareNamesake(device)) };
   }),
+
+  dropName: withClassCode(async ({ names, admission, presence }, { token }) => {
+    const device = names.deviceWith(hashToken(token));
+    if (device === null) return refused('bad-token');
+    // On a shared computer, its student may be in another tab.
+    const isInUse = device.student !== null && presence.whereabouts(device.student).is === 'here';
+    return isInUse ? { ok: true } : { ok: true, ...(await admission.dropName(device)) };
+  }),
 } satisfies Partial<Handlers>;
 
 export async function attend(

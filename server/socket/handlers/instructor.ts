@@ -22,7 +22,7 @@ import { findMeeting } from '#shared/class/state/meeting-list.ts';
 import { meetingView } from '#shared/wire/meeting-view.ts';
 import { attendanceAt } from '#shared/class/marks/attendance.ts';
 import { recapView } from '#shared/host/class/recap-views.ts';
-import { ticketHolderIn } from '#shared/class/marks/meeting-work.ts';
+import { ticketHolderIn, withCountedVotes } from '#shared/class/marks/meeting-work.ts';
 
 /** In characters. This many can arrive over a slow link before the request times out. */
 const PART_SIZE = 250_000;
@@ -128,17 +128,18 @@ export const INSTRUCTOR_HANDLERS = {
 
   material: materialHandler(),
 
-  discussion: asInstructor(({ state, reasons }, { others }, { sees }) => {
+  discussion: asInstructor(({ state, names, reasons }, { others }, { sees }) => {
+    const counted = withCountedVotes(state, names.register);
     const visible = (notes: DiscussionNotes): DiscussionNotes => ({
       ...narrowed(notes, sees),
       votes: notes.votes.filter(({ student }) => sees(student)),
     });
-    const notes = discussionNotes(state);
+    const notes = discussionNotes(counted);
     const listed = reasons.list()?.filter(({ student }) => sees(student));
     return {
       ok: true,
       notes: notes && visible(notes),
-      ...(others && { others: otherVotes(state).map(visible) }),
+      ...(others && { others: otherVotes(counted).map(visible) }),
       ...(listed && { reasons: listed }),
     };
   }),

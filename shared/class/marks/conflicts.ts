@@ -10,10 +10,12 @@ import { lastMeeting, sittingsOf, ticketSittings } from '../state/sittings.ts';
 import { trustIn } from '../students/devices.ts';
 import {
   holderOf,
+  nameIn,
   partIn,
   PRECEDENCE,
   recordsIn,
   type DeviceView,
+  type NameOf,
   type Register,
   type StudentRecord,
 } from '../students/records.ts';
@@ -78,9 +80,17 @@ function conflictIn(stored: ClassState, scope: Scope, record: StudentRecord, dou
   return { scope, column: columnOfScope(scope), tries, entries, isFlagged: entries.some((who) => !seen.includes(who)) };
 }
 
-export function flaggedCells(state: ClassState, register: Register): readonly { record: RecordId; column: ColumnId }[] {
+export interface FlaggedCell {
+  readonly record: RecordId;
+  readonly name: string | null;
+  readonly column: ColumnId;
+}
+
+export function flaggedCells(state: ClassState, register: Register, nameOf: NameOf): readonly FlaggedCell[] {
   return recordsIn(register).flatMap((record) =>
-    conflictsOf(state, record).flatMap(({ column, isFlagged }) => (isFlagged ? { record: record.id, column } : [])),
+    conflictsOf(state, record).flatMap(({ column, isFlagged }) =>
+      isFlagged ? { record: record.id, name: nameIn(record, nameOf), column } : [],
+    ),
   );
 }
 

@@ -12,15 +12,16 @@ import { markedByCurrentKeys } from '../state/answer-keys.ts';
 import { assignmentIn } from '../state/assignments.ts';
 import { isGuest, sittingOf, sittingsOf, storedScopes } from '../state/sittings.ts';
 import { currentTraits } from '../model/step-traits.ts';
-import { recordsIn, type Register, type StudentRecord } from '../students/records.ts';
+import { partIn, recordsIn, type Register, type StudentRecord } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
 import { sealedMeetings } from './sealed-tickets.ts';
-import { carriedAfter, standingsOf, type Carried, type Stage, type Standings } from './standing.ts';
+import { carriedAfter, standingsOf, withoutTicket, type Carried, type Stage, type Standings } from './standing.ts';
 import { isSealed } from './homework-deadlines.ts';
 import { scopesOfWeek, weekOf, type Week } from './weeks.ts';
 import { classNeeds } from './class-needs.ts';
 import { joinedAfterMeeting } from '../students/joining.ts';
 import { hasTry } from './tries.ts';
+import { countedWorkIn } from './counted-work.ts';
 
 /** A week of a class, as somebody may see it. */
 export interface WeekInView {
@@ -82,21 +83,25 @@ export function revisitedConcepts(protocols: Outlined, state: ClassState, regist
   });
 }
 
-type Learner = Pick<StudentRecord, 'pseudonyms'> & Partial<Pick<StudentRecord, 'parts'>>;
-
-const unknownIn = ({ parts }: Learner): readonly string[] =>
-  parts?.flatMap(({ unknown, pseudonyms }) => (unknown ? pseudonyms : [])) ?? [];
-
-/** The pseudonyms whose work in a meeting or homework shows where the student stands. An unknown device's try doesn't, beside a known one's. */
-export function tellingPseudonyms(state: ClassState, scope: Scope, learner: Learner): readonly string[] {
-  const { pseudonyms } = learner;
-  const unknown = unknownIn(learner);
-  const tries = unknown.length === 0 ? [] : pseudonyms.filter((who) => hasTry(state, scope, who));
-  const hasKnownTry = tries.some((who) => !unknown.includes(who));
-  return hasKnownTry ? pseudonyms.filter((who) => !unknown.includes(who) || !tries.includes(who)) : pseudonyms;
+/**
+ * The pseudonyms whose work in a meeting or homework shows where the student stands. Of several tries, only the one that counts does.
+ * A known device whose ticket is passed over still shows the rest of its meeting.
+ */
+export function tellingWork(
+  { protocols, state }: Pick<WeekInView, 'protocols' | 'state'>,
+  scope: Scope,
+  record: StudentRecord,
+): readonly { readonly who: string; readonly skipsTicket?: true }[] {
+  const { pseudonyms } = record;
+  const tries = pseudonyms.length < 2 ? [] : pseudonyms.filter((who) => hasTry(state, scope, who));
+  const counted = tries.length < 2 ? tries[0] : countedWorkIn(protocols, state, scope)(record, null).who;
+  return pseudonyms.flatMap((who) => {
+    if (who === counted || !tries.includes(who)) return { who };
+    return 'meeting' in scope && !partIn(record, who)?.unknown ? { who, skipsTicket: true } : [];
+  });
 }
 
-export function standingsOfStudent(viewed: WeekInView, learner: Learner): Standings {
+export function standingsOfStudent(viewed: WeekInView, learner: StudentRecord): Standings {
   const { protocols, state } = viewed;
   const { pseudonyms } = learner;
   const week = countedWeek(viewed, pseudonyms);
@@ -117,7 +122,7 @@ export function countedWeek({ state, week }: WeekInView, pseudonyms: readonly st
 /** The earlier weeks, with what each student has been found to carry on from them. */
 interface Past {
   readonly weeks: readonly Week[];
-  readonly carried: Map<string, Carried>;
+  readonly carried: ReturnType<typeof memo<Carried>>;
 }
 
 const PAST_OF_STATE = memo<Past>();
@@ -131,27 +136,28 @@ export function pastOf({ state, week }: WeekInView): Past {
     const work = scopes.map(scopeKey).flatMap((key) => [state.portfolio.get(key), state.trails?.get(key)]);
     return PAST([week, state.term.ticketQuestions, work.length, ...work], () => ({
       weeks,
-      carried: new Map(),
+      carried: memo<Carried>(),
     }));
   });
 }
 
-function carriedInto(viewed: WeekInView, learner: Learner): Carried {
+function carriedInto(viewed: WeekInView, learner: StudentRecord): Carried {
   const { weeks, carried } = pastOf(viewed);
-  const key = [...learner.pseudonyms, ...unknownIn(learner), ...(viewed.sealed ?? [])].join();
-  const own =
-    carried.get(key) ??
-    weeks.reduce<Carried>((open, week) => carriedAfter(stagesOf(viewed, week, learner), open, week.meeting), {});
-  carried.set(key, own);
-  return own;
+  return carried([learner, (viewed.sealed ?? []).join()], () =>
+    weeks.reduce<Carried>((open, week) => carriedAfter(stagesOf(viewed, week, learner), open, week.meeting), {}),
+  );
 }
 
-function stagesOf(viewed: WeekInView, week: Week, learner: Learner): readonly Stage[] {
+function stagesOf(viewed: WeekInView, week: Week, learner: StudentRecord): readonly Stage[] {
   const { state } = viewed;
   return scopesOfWeek(week).flatMap((asked) => {
-    const pseudonyms = tellingPseudonyms(state, asked, learner);
+    const telling = tellingWork(viewed, asked, learner);
+    const pseudonyms = telling.map(({ who }) => who);
     return storedScopes(state, asked).flatMap((scope) => [
-      ...pseudonyms.flatMap((who) => stageOf(viewed, scope, who) ?? []),
+      ...telling.flatMap(({ who, skipsTicket }) => {
+        const stage = stageOf(viewed, scope, who);
+        return stage && skipsTicket ? withoutTicket(stage) : (stage ?? []);
+      }),
       ...('assignment' in scope ? [{ evidence: [], mastered: masteredBy(state, scope.assignment, pseudonyms) }] : []),
     ]);
   });

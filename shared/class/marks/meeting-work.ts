@@ -1,13 +1,15 @@
 /** What counts in a meeting for a student with several pseudonyms: one try at the exit ticket, and whatever any of them took part in. */
 import { grouped, memo, withEntry } from '../collections.ts';
 import type { ClassState } from '../model/class.ts';
+import type { Votes } from '../model/discussion.ts';
 import { NO_WORK, scopeKey, workIn, type Activity, type Work } from '../model/evidence.ts';
 import type { MarkPair } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
+import type { TicketHolder } from '../model/tries.ts';
 import { hasFinalTicket, isGradedByTicket, sittingOf } from '../state/sittings.ts';
 import { isGame } from '../state/turnout.ts';
 import type { Device } from '../students/devices.ts';
-import { partIn, recordOf, type Register, type StudentRecord } from '../students/records.ts';
+import { partIn, partWith, recordOf, type Register, type StudentRecord } from '../students/records.ts';
 import { markedActivities } from './activities.ts';
 import { participationOf } from './marks.ts';
 import type { HeldSitting } from './sitting-marks.ts';
@@ -161,15 +163,48 @@ export function ticketHolderFor(state: ClassState, { held }: Pick<Device, 'held'
   return ticketHolderIn(state, held) ?? student;
 }
 
-const HOLDERS = memo<readonly Student[]>();
+/** The student's work in the current sitting: the try that counts, and the rest of what any of their devices did. */
+export function currentWorkOf(state: ClassState, record: StudentRecord): Work | undefined {
+  const scope = { meeting: state.meeting };
+  const pseudonyms = record.pseudonyms.filter((who) => workIn(state.portfolio, scope).has(who));
+  const [first = ''] = pseudonyms;
+  const who = pseudonyms.length < 2 ? first : (ticketHolderIn(state, { ...record, pseudonyms }) ?? first);
+  return workIn(withCurrentWork(state, who, pseudonyms).portfolio, scope).get(who);
+}
 
-/** One pseudonym for each student in the meeting: that of the try which counts, or else of their latest device to arrive. */
-export function ticketHolders(state: ClassState, register: Register): readonly Student[] {
-  return HOLDERS([state.students, register, state.tries], () =>
-    [...grouped([...state.students.keys()], (student) => [recordOf(register, student) ?? student])].map(
-      ([record, present]) =>
-        (typeof record !== 'string' && record.pseudonyms.length > 1 && ticketHolderIn(state, record)) ||
-        (present.at(-1) ?? ''),
+const HOLDERS = memo<readonly TicketHolder[]>();
+
+/** One for each student in the meeting. Until they have a try, it is their latest device to arrive. */
+export function ticketHolders(state: ClassState, register: Register): readonly TicketHolder[] {
+  return HOLDERS([state.students, register, state.tries], () => {
+    const ownerOf = (who: Student) => [recordOf(register, who) ?? who];
+    const begun = state.tries?.get(scopeKey({ meeting: sittingOf(state).meeting }))?.keys() ?? [];
+    const tries = grouped([...begun], ownerOf);
+    return [...grouped([...state.students.keys()], ownerOf)].map(([record, present]) => {
+      const hasSeveral = typeof record !== 'string' && record.pseudonyms.length > 1;
+      const counted = (hasSeveral ? ticketHolderIn(state, record) : undefined) ?? present.at(-1) ?? '';
+      return { counted, latest: tries.get(record)?.at(-1) ?? counted };
+    });
+  });
+}
+
+const ONE_EACH = memo<Votes>();
+const WITH_VOTES = memo<ClassState>();
+
+/** The state with one vote for each student in each round of this sitting: their last known device's to vote, or else the last's. */
+export function withCountedVotes(state: ClassState, register: Register): ClassState {
+  const isKnown = ([who]: readonly [Student, string]): boolean => !partWith(register, who)?.unknown;
+  const oneEach = (votes: Votes): Votes =>
+    ONE_EACH([votes, register], () => {
+      const byStudent = grouped([...votes], ([who]) => [recordOf(register, who) ?? who]);
+      return new Map(
+        [...byStudent.values()].flatMap((own) => (own.some(isKnown) ? own.filter(isKnown) : own).slice(-1)),
+      );
+    });
+  return WITH_VOTES([state, register], () => ({
+    ...state,
+    discussions: state.discussions.map((one) =>
+      one.meeting === state.meeting ? { ...one, first: oneEach(one.first), second: oneEach(one.second) } : one,
     ),
-  );
+  }));
 }

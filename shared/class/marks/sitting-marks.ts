@@ -1,5 +1,6 @@
 /** Combines a meeting's sittings into one gradebook column: which sitting counts for a student, and who has yet to meet. */
 import type { Outlined } from '../../engine/game/outline.ts';
+import { memo } from '../collections.ts';
 import type { SittingResult } from '../model/marks.ts';
 import type { Section, Sitting } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
@@ -15,7 +16,13 @@ export interface HeldSitting extends SittingResult, Sitting {
   readonly isRequired: boolean;
 }
 
+const HELD = memo<readonly HeldSitting[]>();
+
 export function heldSittings(protocols: Outlined, state: ClassState): readonly HeldSitting[] {
+  return HELD([state, protocols], () => findHeld(protocols, state));
+}
+
+function findHeld(protocols: Outlined, state: ClassState): readonly HeldSitting[] {
   const isAtEnd = currentTraits(state.plan).isWrapUp;
   return sittingResultsOf(protocols, state).flatMap((one, i) => {
     const isOver = i + 1 < state.meeting || one.ticket === 'closed' || isAtEnd;

@@ -46,8 +46,9 @@ const ENOUGH = 2;
 /** This many right answers in a row wipe out earlier misses, as mastering the concept in homework does. */
 const RUN = 3;
 
-/** The letters of a trail. */
+/** The letters of a trail. An exit ticket's are capitals. */
 const LETTER = { missed: 'x', rightMove: 'm', rightAnswer: 'a', mastered: 'M' };
+const TICKET_LETTERS = /[XA]/g;
 
 /** `stages` are one week's, in the order of time. */
 export function standingsOf(protocols: Outlined, stages: readonly Stage[], carried: Carried = {}): Standings {
@@ -125,9 +126,20 @@ export function trailsOf(evidence: readonly Evidence[], earlier: Trails = {}): T
   for (const one of evidence) {
     if (one.concept === null || one.routine || isUnanswered(one)) continue;
     const right = one.source.kind === 'move' ? LETTER.rightMove : LETTER.rightAnswer;
-    trails[one.concept] = (trails[one.concept] ?? '') + (isMissed(one) ? LETTER.missed : right);
+    const letter = isMissed(one) ? LETTER.missed : right;
+    trails[one.concept] = (trails[one.concept] ?? '') + (one.ticket ? letter.toUpperCase() : letter);
   }
   return trails;
+}
+
+export function withoutTicket({ evidence, trails = {} }: Stage): Stage {
+  const rest = Object.entries(trails).map(
+    ([concept, trail]) => [concept, trail.replaceAll(TICKET_LETTERS, '')] as const,
+  );
+  return {
+    evidence: evidence.filter(({ ticket }) => !ticket),
+    trails: Object.fromEntries(rest.filter(([, trail]) => trail !== '')),
+  };
 }
 
 function weekTrails(stages: readonly Stage[]): Trails {
@@ -143,7 +155,7 @@ function weekTrails(stages: readonly Stage[]): Trails {
 function tallyOf(trail: string): Counts & { readonly isMastered: boolean } {
   const tally = { right: 0, missed: 0, uncleared: 0, isMastered: false };
   let run = 0;
-  for (const letter of trail) {
+  for (const letter of trail.replaceAll(TICKET_LETTERS, (capital) => capital.toLowerCase())) {
     if (letter === LETTER.missed) {
       tally.missed += 1;
       tally.uncleared += 1;

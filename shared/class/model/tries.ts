@@ -1,6 +1,6 @@
 /** A try is one pseudonym's answers to work that can be done only once. docs/instructors/students.md says which try counts. */
 import { type Scope, type Work } from './evidence.ts';
-import type { RecordId, Trust } from './people.ts';
+import type { RecordId, Student, Trust } from './people.ts';
 import type { Section } from './sections.ts';
 
 export interface TryStart {
@@ -16,6 +16,12 @@ export interface TryBegun extends TryStart {
   /** Its `meeting` is a number of the gradebook, because a ticket is one try in however many sittings. */
   readonly scope: Scope;
   readonly who: string;
+}
+
+/** The pseudonyms under which a student takes the exit ticket: that of the try which counts, and that of the one begun last. */
+export interface TicketHolder {
+  readonly counted: Student;
+  readonly latest: Student;
 }
 
 /** An unknown device went on with homework after its student's time was up. This is what it had done until then. */

@@ -105,12 +105,18 @@ function anonymous({ session, seq, at, seat, what, rule, similar }: Origin): Omi
   return { session, seq, at, seat, what, rule, similar };
 }
 
-export function studentDiscussion(state: ClassState, student: Student): StudentDiscussion | null {
+/** `counted`: the state with only the votes that count. */
+export function studentDiscussion(state: ClassState, student: Student, counted = state): StudentDiscussion | null {
   const discussion = currentDiscussion(state);
   if (discussion === null) return null;
   const { first, second } = discussion;
   const watching = isWatchingFilm(state, discussion);
-  return { ...viewOf(discussion), first: first.get(student) ?? null, second: second.get(student) ?? null, watching };
+  return {
+    ...viewOf(currentDiscussion(counted) ?? discussion),
+    first: first.get(student) ?? null,
+    second: second.get(student) ?? null,
+    watching,
+  };
 }
 
 export function dashboardDiscussion(state: ClassState): DashboardDiscussion | null {

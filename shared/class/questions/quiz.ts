@@ -42,6 +42,7 @@ import {
 import { MAX_SET_QUESTIONS } from '../model/homework.ts';
 import type { SchemeField } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
+import type { TicketHolder } from '../model/tries.ts';
 import { TICKET_GRACE_MS } from '../model/agenda.ts';
 import { isFirstMeetingOn } from '../state/meeting-list.ts';
 import { isGradedByTicket, schemeOf, sittingOf, timeSince } from '../state/sittings.ts';
@@ -285,8 +286,8 @@ export function sealedQuiz(view: QuizView): QuizView {
 
 const TICKETS = memo<TicketView>();
 
-/** `holders`: a pseudonym for each student in the meeting, under which they take the ticket. */
-export function ticketView(outline: Outline, state: ClassState, holders: readonly Student[]): TicketView {
+/** `holders`: one for each student in the meeting. */
+export function ticketView(outline: Outline, state: ClassState, holders: readonly TicketHolder[]): TicketView {
   const { portfolio, meeting, settings, term } = state;
   return TICKETS(
     [holders, workIn(portfolio, { meeting }), settings, ticketContents(outline, state), state.quizzes, term.counted],
@@ -294,8 +295,8 @@ export function ticketView(outline: Outline, state: ClassState, holders: readonl
   );
 }
 
-function countTickets(outline: Outline, state: ClassState, holders: readonly Student[]): TicketView {
-  const tickets = holders.map((student) => ticketOf(outline, state, student));
+function countTickets(outline: Outline, state: ClassState, holders: readonly TicketHolder[]): TicketView {
+  const tickets = holders.map(({ counted }) => ticketOf(outline, state, counted));
   const all = tickets.flatMap((quiz) => answersTo(state, quiz));
   const revisit = conceptsOf(outline).map((concept) => {
     const answers = all.filter((one) => one.concept === concept);
@@ -305,11 +306,14 @@ function countTickets(outline: Outline, state: ClassState, holders: readonly Stu
     return { concept, answered: answers.length, wrong: answers.filter(({ right }) => !right).length, misconception };
   });
   const { size, own, fixed } = ticketContents(outline, state);
-  const unfinished = tickets.filter((quiz) => answeredOrSkippedCount(state, quiz) < size);
+  const isOpen = (who: Student): boolean => answeredOrSkippedCount(state, ticketOf(outline, state, who)) < size;
+  // A student who has finished on a later device won't return to the try that counts.
+  const unfinished = holders.filter(({ counted, latest }) => isOpen(counted) && isOpen(latest));
   return {
     students: tickets.length,
     finished: tickets.length - unfinished.length,
-    finishing: unfinished.filter((quiz) => isFinishing(outline, state, quiz)).length,
+    finishing: unfinished.filter(({ counted }) => isFinishing(outline, state, ticketOf(outline, state, counted)))
+      .length,
     fixed,
     own: ownResults(own, all),
     revisit: revisit.filter(({ wrong }) => wrong > 0).toSorted((a, b) => b.wrong - a.wrong),

@@ -14,7 +14,7 @@ import type { ClassDecision } from '../model/decision.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { workIn, scopeKey, type Activity, type Portfolio } from '../model/evidence.ts';
 import { contentsOf } from '../model/homework.ts';
-import type { Student } from '../model/people.ts';
+import type { RecordId, Student } from '../model/people.ts';
 import { namedPuzzle, stepId, type Agenda, type StoredStep, type WarmUpStep } from '../model/agenda.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { defaultPuzzle, activityPuzzleOf, stepPuzzleOf } from '../state/puzzle-work.ts';
@@ -239,15 +239,18 @@ function closeWarmUp(state: ClassState, now: number): readonly ClassEvent[] {
 export function warmUpView(
   outline: Outline,
   state: ClassState,
-  nameOf: (student: Student) => string | null,
+  participant: (student: Student) => { readonly name: string | null; readonly record: RecordId },
 ): WarmUpView {
   const { solutions, shown } = currentWarmUp(state);
+  const solvers = [...solutions.keys()].filter((student) => state.students.has(student));
   return {
     puzzle: stepPuzzleOf(outline, state),
-    solved: [...solutions.keys()].filter((student) => state.students.has(student)).length,
+    solved: new Set(solvers.map((student) => participant(student).record)).size,
     shown:
       shown &&
-      (shown.student === undefined ? { ...shown, name: null } : { name: nameOf(shown.student), moves: shown.moves }),
+      (shown.student === undefined
+        ? { ...shown, name: null }
+        : { name: participant(shown.student).name, moves: shown.moves }),
   };
 }
 

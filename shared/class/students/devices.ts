@@ -12,8 +12,10 @@ import {
   indexOf,
   partIn,
   partsHeldWith,
+  partsOfDevice,
   partWith,
   recordOf,
+  withFields,
   withRecords,
   type Register,
   type StoredRecord,
@@ -173,7 +175,7 @@ export function isLockedOut({ locked }: ClassState, { part, hasProof }: Device):
 }
 
 /** The hashes of the tokens of a stored record's devices, apart from its link. */
-function tokensOf(enrolled: Enrolled, { pseudonyms, devices = [] }: StoredRecord): readonly string[] {
+export function tokensOf(enrolled: Enrolled, { pseudonyms, devices = [] }: StoredRecord): readonly string[] {
   const { students, absent } = enrolled.state;
   const arrived = pseudonyms.flatMap((who) => students.get(who)?.token ?? absent.get(who) ?? []);
   const added = devices.map(({ token }) => token);
@@ -212,13 +214,8 @@ export function withDevices(register: Register, id: RecordId, tokens: readonly s
 /** Gives proof to this pseudonym's devices. Each stays with its own stored record, so that undoing a merge takes it along. */
 export function withApproval(enrolled: Enrolled, who: string): Register {
   const { register } = enrolled;
-  const record = recordOf(register, who);
-  const part = partIn(record, who);
-  const parts = record && part ? partsHeldWith(record, part) : [];
-  const known = withRecords(
-    register,
-    parts.map((one) => ({ ...one, unknown: undefined, doubt: undefined })),
-  );
+  const parts = partsOfDevice(register, who);
+  const known = withFields(register, parts, { unknown: undefined, doubt: undefined });
   return parts.reduce((now, one) => withDevices(now, one.id, tokensOf(enrolled, one), true), known);
 }
 
@@ -229,9 +226,5 @@ export function withoutToken(register: Register, token: string | undefined): Reg
 }
 
 export function withoutDevices(register: Register, handle: string): Register {
-  const parts = recordOf(register, handle)?.parts ?? [];
-  return withRecords(
-    register,
-    parts.flatMap((part) => (part.devices ? { ...part, devices: undefined } : [])),
-  );
+  return withFields(register, recordOf(register, handle)?.parts ?? [], { devices: undefined });
 }

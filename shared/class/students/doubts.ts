@@ -1,6 +1,15 @@
 /** What students can say about the work under a name. None of it takes work away, which only the teaching team can do. */
 import { withHoldingsMoved } from './merges.ts';
-import { addedTo, holderOf, recordOf, withRecords, type Holding, type Register, type StoredRecord } from './records.ts';
+import {
+  addedTo,
+  holderOf,
+  recordOf,
+  withFields,
+  withRecords,
+  type Holding,
+  type Register,
+  type StoredRecord,
+} from './records.ts';
 import { grouped } from '../collections.ts';
 
 /** Raises the flag on every cell in which these stored records have work, even if somebody has looked at it before. */
@@ -33,9 +42,6 @@ export function withUnknown(register: Register, parts: readonly StoredRecord[]):
     const isLinked = record.parts.some((one) => holderOf(one) === holder && (one.link ?? one.id === record.id));
     return isLinked
       ? withHoldingsMoved(now, paired, (moved) => ({ ...moved, ...addedTo(record), unknown: true }))
-      : withRecords(
-          now,
-          paired.map((part) => ({ ...part, unknown: true })),
-        );
+      : withFields(now, paired, { unknown: true });
   }, register);
 }

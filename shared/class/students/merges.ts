@@ -1,13 +1,15 @@
 /** The instructor's ways to say whose work it is: merging records, separating them, and giving a device to another student. */
 import type { Joined, RecordId } from '../model/people.ts';
 import { pruneReplacements } from './adjustments.ts';
+import { trustOf } from './devices.ts';
 import {
   addedTo,
   NO_HOLDING,
-  partsHeldWith,
+  partsOfDevice,
   partWith,
   PRECEDENCE,
   recordOf,
+  withFields,
   withoutPseudonyms,
   withRecords,
   type Holding,
@@ -16,11 +18,35 @@ import {
   type StudentRecord,
 } from './records.ts';
 
-/** Merges two records. If one is on the roster, the other is always merged into it. */
+/** Merges two records. The one that stays is on the roster, or else the one from which the other was taken, or else `into`. */
 export function mergeRecords(register: Register, from: StudentRecord, into: StudentRecord): Register | 'both-listed' {
   if (from.id === into.id) return register;
-  if (from.listed !== null) return into.listed === null ? mergeRecords(register, into, from) : 'both-listed';
-  return mergeRecordInto(register, from, into);
+  if (from.listed !== null && into.listed !== null) return 'both-listed';
+  const isReversed = from.listed !== null || (into.listed === null && wasTakenFrom(register, into.parts[0], from.id));
+  const [gone, kept] = isReversed ? [into, from] : [from, into];
+  return withDevicesReturned(mergeRecordInto(register, gone, kept), kept.id);
+}
+
+const wasTakenFrom = (register: Register, { taken }: Holding, id: RecordId): boolean =>
+  recordOf(register, taken?.from ?? '')?.id === id;
+
+/** Notes where a device is taken from, unless it has been taken from somebody else before. */
+export function withOriginNoted(register: Register, who: string, from: RecordId): Register {
+  return partsOfDevice(register, who).reduce((now, part) => {
+    const { unknown, untold, doubt, precedence } = part;
+    return withFields(now, [part], { taken: part.taken ?? { from, unknown, untold, doubt, precedence } });
+  }, register);
+}
+
+/** A student's devices that had been taken from them are as well known as before, unless they have gained proof since. */
+export function withDevicesReturned(register: Register, handle: string): Register {
+  const record = recordOf(register, handle);
+  const returned = record?.parts.filter((part) => wasTakenFrom(register, part, record.id)) ?? [];
+  return returned.reduce((now, part) => {
+    const { unknown, untold, doubt, precedence } = part.taken ?? {};
+    const hasProof = record !== null && trustOf(record, part) === 'proof';
+    return withFields(now, [part], { taken: undefined, precedence, ...(!hasProof && { unknown, untold, doubt }) });
+  }, register);
 }
 
 export function mergeRecordInto(register: Register, from: StudentRecord, into: StudentRecord): Register {
@@ -99,8 +125,11 @@ export function withHoldingsMoved(
   let { numbered } = register;
   const ids = parts.map(({ id, added }) => (added ? id : `r${(numbered += 1)}`));
   const [first = ''] = ids;
-  const moved = parts.map(({ pseudonyms, devices, since, lockedOut, precedence, joined }, i) =>
-    place({ id: ids[i] ?? first, pseudonyms, devices, since, lockedOut, precedence, joined, holder: first }, first),
+  const moved = parts.map(({ pseudonyms, devices, since, lockedOut, precedence, joined, taken }, i) =>
+    place(
+      { id: ids[i] ?? first, pseudonyms, devices, since, lockedOut, precedence, joined, taken, holder: first },
+      first,
+    ),
   );
   const emptied = parts.map((part) => ({ ...part, ...NO_HOLDING, pseudonyms: [] }));
   return withRecords({ ...register, numbered }, [...emptied, ...moved]);
@@ -108,10 +137,7 @@ export function withHoldingsMoved(
 
 /** Gives a pseudonym's device, and those paired with it, to another student. Without one, they become a student of their own. */
 export function withWorkMoved(register: Register, who: string, to: StudentRecord | null, now: Joined): Register {
-  const record = recordOf(register, who);
-  const part = partWith(register, who);
-  if (record === null || part === null) return register;
-  return withHoldingsMoved(register, partsHeldWith(record, part), (moved, first) => {
+  return withHoldingsMoved(register, partsOfDevice(register, who), (moved, first) => {
     const own = { ...moved, ...withoutProof(moved) };
     if (to !== null) return { ...own, ...addedTo(to), unknown: true, precedence: PRECEDENCE.moved };
     const whose = own.id === first ? ({ apart: true } as const) : ({ into: first, rank: 1, added: true } as const);

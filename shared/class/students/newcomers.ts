@@ -1,12 +1,22 @@
 /** Where a device goes that has only typed a name: into the record of that name, where it is known only if it is the first. */
 import type { ClassState } from '../model/class.ts';
+import { NO_WORK, type Work } from '../model/evidence.ts';
 import type { Joined } from '../model/people.ts';
 import { isStudent } from '../state/students.ts';
-import { isAdmissible, isConfirmed, pairedWith, withoutToken, type Enrolled } from './devices.ts';
+import {
+  isAdmissible,
+  isConfirmed,
+  pairedWith,
+  tokensOf,
+  withoutToken,
+  type Device,
+  type Enrolled,
+} from './devices.ts';
 import { identify, isNameInUse, type SelfIdentification, type TypedNames } from './identify.ts';
 import {
   addedTo,
   isUnusedRecord,
+  partsHeldWith,
   partWith,
   recordsIn,
   rosterOf,
@@ -106,6 +116,31 @@ function isIdle(state: ClassState, pseudonyms: readonly string[]): boolean {
   return pseudonyms.every((who) => !state.students.get(who)?.place && !hasWorked(state, who));
 }
 
+/** Whether nothing but its devices is stored about the student. */
+function isPlain(record: StudentRecord): boolean {
+  return (
+    record.parts.every(({ entry, link, confirmed }) => (entry ?? link ?? confirmed) === undefined) &&
+    isUnusedRecord({ ...record, pseudonyms: [] })
+  );
+}
+
+/**
+ * Whether a device has done no more than look around, and nothing else depends on it. The answer is the same whether or not its name
+ * is on the roster or in use.
+ */
+export function isDisposable(enrolled: Enrolled, { own, record, part, hasProof }: Device): boolean {
+  const { state } = enrolled;
+  const isWholeStudent = record.listed === null && own.pseudonyms.length === record.pseudonyms.length;
+  const isAlone = partsHeldWith(record, part).flatMap((one) => tokensOf(enrolled, one)).length === 1;
+  // Opening homework leaves an entry in the portfolio, which has nothing done.
+  const isBegun = ({ activities, evidence }: Work): boolean =>
+    evidence.length > 0 || Object.values(activities).includes(true);
+  const hasBegun = (who: string): boolean =>
+    [...state.portfolio.values()].some((all) => isBegun(all.get(who) ?? NO_WORK));
+  const isUnused = isIdle({ ...state, portfolio: new Map() }, own.pseudonyms) && !own.pseudonyms.some(hasBegun);
+  return !hasProof && isAlone && isUnused && (!isWholeStudent || isPlain(record));
+}
+
 /** Whether every place is taken. A student with several devices takes one. */
 export function isClassFull(enrolled: Enrolled, mostStudents: number): boolean {
   const { state } = enrolled;
@@ -124,9 +159,6 @@ function placeHolders({ state, register }: Enrolled): readonly StudentRecord[] {
  */
 export function idleGuestIn(enrolled: Enrolled): StudentRecord | null {
   if (rosterOf(enrolled.register).length === 0) return null;
-  const isPlain = (record: StudentRecord): boolean =>
-    record.parts.every(({ entry, link, confirmed }) => (entry ?? link ?? confirmed) === undefined) &&
-    isUnusedRecord({ ...record, pseudonyms: [] });
   return placeHolders(enrolled).find((one) => isPlain(one) && isIdle(enrolled.state, one.pseudonyms)) ?? null;
 }
 

@@ -1,6 +1,6 @@
 /** Makes two devices one student's, once the second has entered a code that the first shows. */
 import { deviceIn, withDevices, withoutToken, type Device, type Enrolled } from './devices.ts';
-import { holderOf, partsHeldWith, withRecords, type Register, type StoredRecord } from './records.ts';
+import { holderOf, partsHeldWith, withFields, type Register, type StoredRecord } from './records.ts';
 
 /** Gives the device with `token` all that the issuer has. If it has worked under the same name, both then share their work. */
 export function withPairing(
@@ -28,10 +28,7 @@ function mayJoin({ part }: Device, issuer: Device): boolean {
 
 /** The device, and those paired with it, become as well known as this stored record's. */
 export function withHolder(register: Register, { record, part }: Device, issuer: StoredRecord): Register {
-  const { unknown, lockedOut } = issuer;
-  const shared = { holder: holderOf(issuer), unknown, lockedOut, ...(!unknown && { doubt: undefined }) };
-  return withRecords(
-    register,
-    partsHeldWith(record, part).map((one) => ({ ...one, ...shared })),
-  );
+  const { unknown, lockedOut, taken } = issuer;
+  const shared = { holder: holderOf(issuer), unknown, lockedOut, taken, ...(!unknown && { doubt: undefined }) };
+  return withFields(register, partsHeldWith(record, part), shared);
 }

@@ -44,6 +44,10 @@ export interface Holding {
   readonly since?: number | undefined;
   /** It came while the class was locked, so it gets homework but no seat. */
   readonly lockedOut?: true | undefined;
+  /** The student from whom the instructor has taken it, and how it stood there. Giving it back restores that. */
+  readonly taken?:
+    | (Pick<Holding, 'unknown' | 'untold' | 'doubt' | 'precedence'> & { readonly from: RecordId })
+    | undefined;
 }
 
 export const NO_HOLDING: Record<keyof Holding, undefined> = {
@@ -56,6 +60,7 @@ export const NO_HOLDING: Record<keyof Holding, undefined> = {
   confirmed: undefined,
   since: undefined,
   lockedOut: undefined,
+  taken: undefined,
 };
 
 /**
@@ -410,6 +415,21 @@ export const holderOf = ({ holder, id }: StoredRecord): RecordId => holder ?? id
 /** This part of a record, and those whose devices are paired with its own. */
 export function partsHeldWith({ parts }: StudentRecord, part: StoredRecord): readonly StoredRecord[] {
   return parts.filter((one) => holderOf(one) === holderOf(part));
+}
+
+/** The stored records of this pseudonym's device, and of those paired with it. */
+export function partsOfDevice(register: Register, who: string): readonly StoredRecord[] {
+  const record = recordOf(register, who);
+  const part = partIn(record, who);
+  return record && part ? partsHeldWith(record, part) : [];
+}
+
+/** Sets the same fields in each of these stored records. */
+export function withFields(register: Register, parts: readonly StoredRecord[], fields: Holding): Register {
+  return withRecords(
+    register,
+    parts.map((part) => ({ ...part, ...fields })),
+  );
 }
 
 /** The fields of a stored record that is added to this student's for one more device. */

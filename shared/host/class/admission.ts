@@ -14,12 +14,13 @@ import { isIdentifierOf, isRespelling } from '../../class/students/identify.ts';
 import {
   idleGuestIn,
   isClassFull,
+  isDisposable,
   placeName,
   type Introduction,
   type Newcomer,
   type Placement,
 } from '../../class/students/newcomers.ts';
-import { nameIn, partsHeldWith, withRecords, type Register } from '../../class/students/records.ts';
+import { nameIn, partsHeldWith, partsOfDevice, withFields, type Register } from '../../class/students/records.ts';
 import { withoutNumber } from '../../engine/room/names.ts';
 import { nameTakenRefusal, refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassLog } from './class-log.ts';
@@ -172,7 +173,9 @@ export class Admission {
   async mayAttend(device: Device): Promise<boolean> {
     if (isLockedOut(this.#log.decided, device)) return false;
     if (device.part.lockedOut)
-      await this.#names.change((register) => withFields(register, device.part.id, { lockedOut: undefined }));
+      await this.#names.change((register) =>
+        withFields(register, partsOfDevice(register, device.own.pseudonyms[0] ?? ''), { lockedOut: undefined }),
+      );
     return true;
   }
 
@@ -194,6 +197,15 @@ export class Admission {
       (await this.#enrolment.edit((register) => withWorkMoved(register, who, null, this.joinedNow())));
     if (refusal === null) await this.#enrolment.yieldName(own.pseudonyms);
     return refusal ?? {};
+  }
+
+  /** Forgets a device that has given up its name without doing anything under it. If it was all that made a student, they go too. */
+  async dropName(device: Device): Promise<{ readonly dropped?: true } | Refused> {
+    const { pseudonyms } = device.own;
+    if (!isDisposable(this.#names.enrolled(this.#log.decided), device)) return {};
+    const refusal = await this.#log.record({ type: 'deleted', who: pseudonyms });
+    if (refusal === null) await this.#names.forget(pseudonyms);
+    return refusal ?? { dropped: true };
   }
 
   /** Notes that the student has shown their link, and settles what it inherits. */
@@ -240,9 +252,4 @@ export class Admission {
       await this.#enrolment.rename(student, this.#names.labelFor(student, entry.name));
     return null;
   }
-}
-
-function withFields(register: Register, id: string, fields: Newcomer['fields']): Register {
-  const part = register.stored.get(id);
-  return part === undefined ? register : withRecords(register, [{ ...part, ...fields }]);
 }

@@ -1,10 +1,5 @@
 /** Loads what it takes to say where students stand: the week's finished games, marked, and its work from the shelves. */
-import {
-  countedWeek,
-  standingsOfStudent,
-  tellingPseudonyms,
-  type WeekInView,
-} from '../../class/marks/meeting-standings.ts';
+import { countedWeek, standingsOfStudent, tellingWork, type WeekInView } from '../../class/marks/meeting-standings.ts';
 import { scopesOfWeek, weekOf } from '../../class/marks/weeks.ts';
 import type { Scope } from '../../class/model/evidence.ts';
 import { sessionsIn } from '../../class/state/games.ts';
@@ -40,9 +35,13 @@ export async function studentWorkView(
     const week = meeting === last ? countedWeek(viewed, record.pseudonyms) : weekOf(viewed.state, { meeting });
     for (const one of scopesOfWeek(week)) {
       const state = meeting === last ? viewed.state : await archive.recallAll(one);
-      const pseudonyms = tellingPseudonyms(state, one, record);
+      const telling = tellingWork({ protocols, state }, one, record);
       const evidence = storedScopes(state, one)
-        .flatMap((stored) => pseudonyms.flatMap((who) => evidenceViews(protocols, state, stored, who)))
+        .flatMap((stored) =>
+          telling.flatMap(({ who, skipsTicket }) =>
+            evidenceViews(protocols, state, stored, who).filter(({ graded }) => !(skipsTicket && graded)),
+          ),
+        )
         .filter(({ concept, outcome }) => since(concept) <= meeting && outcome !== 'unanswered');
       if (evidence.length > 0) work.push({ scope: one, evidence });
     }

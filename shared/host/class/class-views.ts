@@ -5,7 +5,7 @@ import { workIn } from '../../class/model/evidence.ts';
 import { highlightedMoment } from '../../class/state/discussion.ts';
 import { dashboardDiscussion, studentDiscussion } from '../../class/questions/discussion-views.ts';
 import type { Student } from '../../class/model/people.ts';
-import { ticketStatusOf, type TicketStatus } from '../../class/marks/diagnosis.ts';
+import { ticketStatusOf } from '../../class/marks/diagnosis.ts';
 import { battlesResult, classScoreOf } from '../../class/marks/battles-result.ts';
 import { countableActivities } from '../../class/marks/activities.ts';
 import { studentMarksIn } from '../../class/marks/scope-marks.ts';
@@ -41,7 +41,13 @@ import { conceptsNeedingWork } from '../../class/marks/standing.ts';
 import { pollView } from '../../class/model/polls.ts';
 import { sheetsSummary } from '../../class/parts/sheets.ts';
 import { flaggedCells } from '../../class/marks/conflicts.ts';
-import { ticketHolderFor, ticketHolderIn, ticketHolders, withCurrentWork } from '../../class/marks/meeting-work.ts';
+import {
+  ticketHolderFor,
+  ticketHolderIn,
+  ticketHolders,
+  withCountedVotes,
+  withCurrentWork,
+} from '../../class/marks/meeting-work.ts';
 import { isLockedOut, isOverridden, type Device } from '../../class/students/devices.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { helpFields } from './help-fields.ts';
@@ -92,20 +98,19 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   const elapsed = state.plan.since === null ? null : Math.max(0, timeSince(state, state.plan.since, classroom.now()));
   const counting = countingAt(state, classroom.now());
   const countables = countableActivities(protocols, state, classroom.now());
-  const discussion = dashboardDiscussion(state);
+  const discussion = dashboardDiscussion(withCountedVotes(state, names.register));
   const battles = battlesResult(protocols, state, names.register);
   const sealed = sealedMeetings(state, names.register);
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).filter(({ listed }) => !listed).length;
   const work = workIn(state.portfolio, { meeting: state.meeting });
   const ticket = ticketStatusOf(state);
   const week = currentWeek(protocols, state);
-  /** A student who attended under two pseudonyms owes only one exit ticket. */
-  const ticketOf = (student: string): TicketStatus =>
-    ticket.isDue &&
-    names.recordOf(student)?.pseudonyms.some((who) => who !== student && work.get(who)?.activities.ticket)
-      ? { ...ticket, isDue: false }
-      : ticket;
-  const flagged = flaggedCells(state, names.register);
+  /** A student's struggle is reported once, with the device that the dashboard lists: the latest connected, or else the latest. */
+  const isListed = (student: string): boolean => {
+    const present = names.recordOf(student)?.pseudonyms.filter((who) => state.students.has(who)) ?? [];
+    return student === (present.findLast((who) => presence.whereabouts(who).is === 'here') ?? present.at(-1));
+  };
+  const flagged = flaggedCells(state, names.register, names.of);
   const lockedOut = [...(state.locked ? state.absent.keys() : [])]
     .filter(
       (student) => presence.whereabouts(student).is === 'here' && partIn(names.recordOf(student), student)?.lockedOut,
@@ -162,7 +167,8 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
             student,
             record: names.recordOf(student),
             work: work.get(student),
-            ticket: ticketOf(student),
+            ticket,
+            isListed: isListed(student),
           }),
           ...presence.hints.reportOn(state, student),
         },
@@ -182,7 +188,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     lessons: [...state.lessons.values()].map(({ id, title }) => ({ id, title })),
     assignments: assignmentViews(protocols, state),
     ...(state.drafts && { drafts: draftViews(protocols, state) }),
-    warmUp: warmUpView(outline, state, (student) => names.of(student)),
+    warmUp: warmUpView(outline, state, (student) => names.participant(student)),
     ticket: ticketView(outline, state, ticketHolders(state, names.register)),
     ...(sealed.length > 0 && { sealed }),
     ...(battles && { battles }),
@@ -326,7 +332,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   const lockedOut = token !== undefined && isLockedOut(state, device);
   const isOutside = lockedOut || (sitting.section !== null && classroom.decided.absent.has(student));
   const quiz = isOutside ? null : quizAtStep(outline, state, holder, classroom.now());
-  const discussion = isOutside ? null : studentDiscussion(state, student);
+  const discussion = isOutside ? null : studentDiscussion(state, student, withCountedVotes(state, names.register));
   const homework = openHomework(protocols, state, classroom.now(), record, section);
   const isWithheld = works.length > 0 && isOverridden(device, `meeting_${sitting.meeting}`);
   const marked = isWithheld ? '' : counted;

@@ -7,13 +7,14 @@ import { isStudent } from '../../class/state/students.ts';
 import { pairedWith, studentAmong, withApproval, type Enrolled } from '../../class/students/devices.ts';
 import { joinedNow } from '../../class/students/joining.ts';
 import { EVERY_COLUMN, type MarkChange } from '../../class/students/mark-history.ts';
-import { withWorkMoved } from '../../class/students/merges.ts';
+import { withDevicesReturned, withOriginNoted, withWorkMoved } from '../../class/students/merges.ts';
 import {
   nameIn,
   partIn,
-  partsHeldWith,
+  partsOfDevice,
   recordMarkChange,
   recordOf,
+  withFields,
   withRecords,
   type DeviceCommand,
   type Register,
@@ -93,15 +94,8 @@ export class DeviceCommands {
 
   async #letIn(students: readonly string[]): Promise<Refused | null> {
     const refusal = await this.#class.enrolment.edit((register) => {
-      const parts = students.flatMap((who) => {
-        const record = recordOf(register, who);
-        const part = partIn(record, who);
-        return record && part ? partsHeldWith(record, part) : [];
-      });
-      return withRecords(
-        register,
-        parts.map((part) => ({ ...part, lockedOut: undefined })),
-      );
+      const parts = students.flatMap((who) => partsOfDevice(register, who));
+      return withFields(register, parts, { lockedOut: undefined });
     });
     if (refusal === null) this.#welcome(students);
     return refusal;
@@ -122,7 +116,11 @@ export class DeviceCommands {
       if (to !== undefined && target === null) return 'unknown-student';
       if (deviceToTake(register, record, who) === null || target === recordOf(register, who))
         return 'changed-meanwhile';
-      return signed(signed(withWorkMoved(register, who, target, joined), record, change), who, change);
+      const given = withDevicesReturned(
+        withWorkMoved(withOriginNoted(register, who, record), who, target, joined),
+        who,
+      );
+      return signed(signed(given, record, change), who, change);
     });
     const moved = pairedWithPseudonym(names.register, who);
     if (refusal !== null || moved === null) return refusal;

@@ -324,12 +324,15 @@ export class Enrolment {
     return late.length === 0 ? null : this.#log.record({ type: 'deleted', who: late });
   }
 
-  #merge(from: RecordId, into: RecordId): Promise<Refused | null> {
-    return this.tryEdit(({ register }) => {
+  async #merge(from: RecordId, into: RecordId): Promise<Refused | null> {
+    const taken = [from, into].flatMap((id) => this.#names.recordOf(id)?.parts.filter((part) => part.taken) ?? []);
+    const refusal = await this.tryEdit(({ register }) => {
       const one = recordOf(register, from);
       const other = recordOf(register, into);
       return one === null || other === null ? 'unknown-student' : mergeRecords(register, one, other);
     });
+    if (refusal === null) await this.takeName(taken.flatMap(({ pseudonyms }) => pseudonyms));
+    return refusal;
   }
 
   /** An edit that may be refused. Edits are queued, so it is decided again on the register that it finally meets. */

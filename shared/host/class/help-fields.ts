@@ -2,12 +2,13 @@
 import { memo } from '../../class/collections.ts';
 import { struggleReportOf, type TicketStatus } from '../../class/marks/diagnosis.ts';
 import { pastOf, standingsOfStudent, type WeekInView } from '../../class/marks/meeting-standings.ts';
+import { currentWorkOf } from '../../class/marks/meeting-work.ts';
 import { attemptsSince, openMistakeIn } from '../../class/marks/open-mistake.ts';
 import { isMissed } from '../../class/marks/standing.ts';
-import type { Work } from '../../class/model/evidence.ts';
+import { NO_WORK, workIn, type Work } from '../../class/model/evidence.ts';
 import type { Student } from '../../class/model/people.ts';
 import { currentTraits } from '../../class/model/step-traits.ts';
-import type { StudentRecord } from '../../class/students/records.ts';
+import { partIn, type StudentRecord } from '../../class/students/records.ts';
 import type { StudentOfClass } from '../../wire/class-view.ts';
 
 type HelpFields = Pick<StudentOfClass, 'struggle' | 'mistake' | 'dealtWith'>;
@@ -17,21 +18,30 @@ interface StudentInMeeting {
   readonly record: StudentRecord | null;
   readonly work: Work | undefined;
   readonly ticket: TicketStatus;
+  /** This device stands for its student, whose struggle it reports. */
+  readonly isListed: boolean;
 }
 
 const FIELDS = memo<HelpFields>();
 
-export function helpFields(week: WeekInView, { student, record, work, ticket }: StudentInMeeting): HelpFields {
+export function helpFields(
+  week: WeekInView,
+  { student, record, work, ticket, isListed }: StudentInMeeting,
+): HelpFields {
   const { protocols, state } = week;
   const dealt = state.dealtWith.get(student);
   const dealtWith = dealt?.game ? { game: dealt.game } : {};
-  if (work === undefined || record === null) return dealt ? { dealtWith } : {};
+  const everyone = workIn(state.portfolio, { meeting: state.meeting });
+  const works = record?.pseudonyms.flatMap((who) => everyone.get(who) ?? []) ?? [];
+  if (record === null || works.length === 0) return dealt ? { dealtWith } : {};
   // Homework counts only from the wrap-up on.
   const { isWrapUp } = currentTraits(state.plan);
-  return FIELDS([work, record, dealt, pastOf(week), isWrapUp, ticket.size, ticket.isDue], () => {
+  const inputs = [record, dealt, pastOf(week), isWrapUp, ticket.size, ticket.isDue, isListed, works.length, ...works];
+  return FIELDS([work ?? partIn(record, student) ?? record, ...inputs], () => {
     const standings = standingsOfStudent(week, record);
-    const struggle = struggleReportOf(work, standings, ticket);
-    const recent = dealt ? attemptsSince(work.evidence, dealt) : work.evidence;
+    const struggle = isListed && struggleReportOf(currentWorkOf(state, record) ?? NO_WORK, standings, ticket);
+    const { evidence } = work ?? NO_WORK;
+    const recent = dealt ? attemptsSince(evidence, dealt) : evidence;
     const mistake = openMistakeIn(protocols, recent, standings);
     return {
       ...(struggle && { struggle }),

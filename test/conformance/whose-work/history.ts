@@ -36,7 +36,7 @@ export type Fact =
   | { type: 'linked'; device: string; student: string; mine?: boolean; browser?: string }
   | { type: 'paired'; device: string; to: string }
   | { type: 'approved' | 'doubted' | 'discarded'; device: string }
-  | { type: 'moved'; device: string; student: string }
+  | { type: 'moved'; device: string; student: string; isTaken?: boolean }
   | { type: 'merged'; from: string; into: string }
   | { type: 'settled'; student: string; column: string; seen: readonly string[]; counts?: string }
   | { type: 'met'; column: string; section: string | null; activities: readonly string[]; isLast: boolean }
@@ -71,6 +71,8 @@ export interface Device {
   /** It was known until the student opened her link, and she has yet to say whether it is hers. */
   isUnclaimed?: boolean;
   readonly isFirst?: boolean;
+  /** The student from whom the instructor first took it, and how it stood there. */
+  taken?: Pick<Device, 'student' | 'trust' | 'doubt'>;
   /** When it typed the name. */
   readonly since?: number;
 }
@@ -161,7 +163,9 @@ function apply(term: Term, fact: Timed<Fact>): void {
     case 'discarded':
       return discard(term, device);
     case 'moved':
-      return move(term, device, fact.student, at);
+      if (fact.isTaken) device.taken ??= { student: device.student, trust: device.trust, doubt: device.doubt };
+      move(term, device, fact.student, at);
+      return giveBack(term, fact.student);
     case 'merged':
       return merge(term, fact.from, fact.into);
     case 'settled': {
@@ -278,16 +282,33 @@ function move(term: Term, device: Device, student: string, at: number): void {
   Object.assign(device, { student, trust: isNew ? 'known' : 'unknown', doubt: undefined, isUnclaimed: false });
 }
 
-/** The record on the roster takes in the other. */
+/** A device that is back with the student from whom it was taken stands as it did, unless it has proof by now. */
+function giveBack(term: Term, name: string): void {
+  for (const device of term.devicesOf(name)) {
+    const { taken } = device;
+    if (taken === undefined || term.ownerOf(taken.student) !== term.ownerOf(name)) continue;
+    device.taken = undefined;
+    for (const work of term.workOn(device).filter(({ handedInAs }) => handedInAs === taken.student))
+      Object.assign(work, { student: taken.student, isMoved: false });
+    if (device.trust === 'proof') continue;
+    Object.assign(device, { trust: taken.trust, doubt: taken.doubt });
+    for (const work of term.workOn(device)) work.doubt = taken.doubt;
+  }
+}
+
+/** The record on the roster takes in the other, and else the one from which the other was taken. */
 function merge(term: Term, from: string, into: string): void {
   const gone = term.students.get(from);
-  if (gone.isListed) return merge(term, into, from);
+  const origin = term.devices.values().find(({ student }) => student === into)?.taken?.student;
+  const isReturn = !term.students.get(into).isListed && origin !== undefined && term.ownerOf(origin) === from;
+  if (gone.isListed || isReturn) return merge(term, into, from);
   const kept = enrol(term, into, gone.since);
   gone.mergedInto = into;
   for (const [column, until] of gone.extensions) {
     kept.extensions.set(column, Math.max(until, kept.extensions.get(column) ?? until));
   }
   for (const [column, settled] of gone.settled) kept.settled.getOrInsert(column, settled);
+  giveBack(term, into);
 }
 
 /** Every deadline that was still ahead moves by the length of the outage, to at most a week after the restart. */

@@ -115,7 +115,7 @@ export async function discard(driver: Driver, { device }: StepOf<'discard'>): Pr
 export async function move(driver: Driver, { device, to }: StepOf<'move'>): Promise<void> {
   const from = await typedDevice(driver, device);
   await driver.rule({ type: 'move-work', ...from, to: to && (await driver.recordOf(to)) });
-  driver.note({ type: 'moved', device, student: to ?? (await driver.newName()) });
+  driver.note({ type: 'moved', device, student: to ?? (await driver.newName()), isTaken: true });
 }
 
 export async function merge(driver: Driver, { from, into }: StepOf<'merge'>): Promise<void> {

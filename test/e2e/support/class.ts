@@ -191,7 +191,7 @@ export async function attend(
 
 /** Answers the form's question about a name that is in use, without pairing. */
 export async function goOnWithoutCode(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Yes, continue without it' }).click();
+  await page.getByRole('button', { name: 'Yes, but restart unfinished work here' }).click();
 }
 
 /** Presses a clicker's key on the projector, late enough not to count as a bounce. */

@@ -63,12 +63,17 @@ class Page {
     this.socket.io.on('open', () =>
       this.socket.io.engine.on('message', (text) => (hall.received += Buffer.byteLength(text as string))),
     );
+    // The server tells a page that must enter again, as after pairing, and then ends its connection.
+    let isMoving = false;
+    this.on('outOfClass', (reason) => (isMoving = reason === 'moved'));
+    this.on('connect', () => (isMoving = false));
     this.on('disconnect', (reason) => {
       this.unanswered = 0;
       if (reason === 'io client disconnect') return;
+      if (!this.socket.active) this.socket.connect();
+      if (isMoving) return;
       hall.drops += 1;
       console.error(`… ${compress ? 'a dashboard' : 'a student'} dropped: ${reason}`);
-      if (!this.socket.active) this.socket.connect();
     });
   }
 
@@ -101,7 +106,7 @@ export class FullHall {
   readonly server: ServerProcess;
   /** The server's wire version. */
   readonly version: number;
-  /** How many connections have ended that their pages didn't close. */
+  /** How many connections have ended that their pages neither closed nor were told to make again. */
   drops = 0;
   /** The bytes of all the messages that its pages have received, before compression. */
   received = 0;

@@ -86,9 +86,12 @@
         >
           {m.devices_discard()}
         </SureButton>
-        <button class="button" onclick={() => void run({ type: 'move-work', record, who }, m.devices_separated())}>
+        <SureButton
+          sure={m.devices_separate_sure({ name })}
+          onsure={() => void run({ type: 'move-work', record, who }, m.devices_separated())}
+        >
           {m.devices_separate()}
-        </button>
+        </SureButton>
       </div>
       <PickForm
         label={m.devices_give_to()}

@@ -5,7 +5,6 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
-  import ApprovalOffer from '../devices/ApprovalOffer.svelte';
   import DeviceNotices from '../devices/DeviceNotices.svelte';
   import OutageNotices from '../../homework/OutageNotices.svelte';
   import MatchAccounts from './MatchAccounts.svelte';
@@ -49,5 +48,4 @@
   {/if}
 </div>
 <DeviceNotices {model} {view} />
-<ApprovalOffer {model} {view} />
 {#if isMatching}<MatchAccounts {model} {view} onclose={() => (isMatching = false)} />{/if}

@@ -33,8 +33,12 @@
   let top = $state<HTMLElement>();
   let picked = $state<string | null>(null);
 
-  const students = $derived(oncePerStudent(view.students));
-  const attempts = watchAttempts(() => ({ model, students }));
+  const attempts = watchAttempts(() => ({ model, students: view.students }));
+  const solvers = $derived(view.students.filter(({ student }) => attempts.get(student)?.status === 'solved'));
+  /** A student who has solved the puzzle is listed with the device that did. */
+  const students = $derived(
+    oncePerStudent(view.students).map((one) => solvers.find(({ record }) => record === one.record) ?? one),
+  );
   const rows = $derived(
     students
       .flatMap((one) => {

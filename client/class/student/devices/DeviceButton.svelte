@@ -2,11 +2,11 @@
   import { m } from '#messages';
   import { deviceDialogOpener, type DeviceTask } from './device-task.ts';
 
-  let { kind, name, label }: DeviceTask & { label?: string | undefined } = $props();
+  let { label, ...task }: DeviceTask & { label?: string | undefined } = $props();
 
   const open = deviceDialogOpener();
 </script>
 
-<button class="button" type="button" aria-haspopup="dialog" onclick={() => open({ kind, name })}>
-  {label ?? (kind === 'add' ? m.device_add() : m.device_enter())}
+<button class="button" type="button" aria-haspopup="dialog" onclick={() => open({ ...task })}>
+  {label ?? (task.kind === 'add' ? m.device_add() : m.device_enter())}
 </button>

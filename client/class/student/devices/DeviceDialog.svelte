@@ -28,19 +28,27 @@
     else if (reply.flagged) isFlagged = true;
     else onchange();
   }
+
+  function skip(): void {
+    task.onskip?.();
+    onclose();
+  }
 </script>
 
 {#if task.kind === 'add' && credential !== null}
   <AddDevice {credential} {onclose} />
 {:else}
   <EnterPin {code} name={task.name} scanned={task.pin} onpaired={onchange} {onclose}>
-    {#if task.kind === 'unknown' && credential !== null}
-      <div class="stack-2 ruled">
-        <p class="muted">{m.device_without()}</p>
-        <p><button class="button" onclick={() => void declareNamesake(credential)}>{m.device_namesake()}</button></p>
-        <p class="bold no-gap" role="status">{isFlagged ? m.device_namesake_flagged() : ''}</p>
-        <Fault of={refusal} />
-      </div>
-    {/if}
+    <div class="stack-2 ruled">
+      <p class="muted">{m.device_without()}</p>
+      <p class="wrap-2">
+        <button class="button" onclick={skip}>{m.device_skip()}</button>
+        {#if task.kind === 'unknown' && credential !== null}
+          <button class="button" onclick={() => void declareNamesake(credential)}>{m.device_namesake()}</button>
+        {/if}
+      </p>
+      <p class="bold no-gap" role="status">{isFlagged ? m.device_namesake_flagged() : ''}</p>
+      <Fault of={refusal} />
+    </div>
   </EnterPin>
 {/if}

@@ -16,7 +16,7 @@
     onpaired: () => void;
     onclose: () => void;
     /** What to do without a code. */
-    children?: Snippet;
+    children: Snippet;
   }
   let { code, name = '', scanned = '', onpaired, onclose, children }: Props = $props();
 
@@ -50,5 +50,5 @@
     />
     <button class="button primary main-button" aria-disabled={isBusy}>{m.device_connect()}</button>
   </form>
-  {@render children?.()}
+  {@render children()}
 </Dialog>

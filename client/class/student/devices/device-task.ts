@@ -7,6 +7,8 @@ export interface DeviceTask {
   readonly name?: string | undefined;
   /** A code that was scanned. */
   readonly pin?: string;
+  /** Goes on for a student who turns out to have no code. */
+  readonly onskip?: (() => void) | undefined;
 }
 
 type Opener = (task: DeviceTask) => void;

@@ -19,7 +19,7 @@
     /** Called after admission. This browser then holds the membership. */
     onback: () => unknown;
     /** The way in with a code from another device. */
-    instead?: Snippet | undefined;
+    instead?: Snippet<[() => void]> | undefined;
   }
   let { of, code, questions, onanswer, onback, instead }: Props = $props();
 

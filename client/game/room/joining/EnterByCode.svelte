@@ -32,7 +32,7 @@
     /** Lists a class's homework, which can be done without joining, for the name that has been typed. */
     homework?: Snippet<[readonly OpenHomework[], string]>;
     /** Another way in, for the name that has been typed. It is shown under the form, or as an answer with this label. */
-    instead?: Snippet<[name: string, label?: string]>;
+    instead?: Snippet<[name: string, label?: string, onskip?: () => void]>;
   }
   let { code, of, onform, onentered, homework, instead }: Props = $props();
 
@@ -142,7 +142,7 @@
   });
 </script>
 
-{#snippet useCode()}{@render instead?.(name, m.door_yes_code())}{/snippet}
+{#snippet useCode(onskip: () => void)}{@render instead?.(name, m.door_yes_code(), onskip)}{/snippet}
 {#snippet offer()}{#if card?.homework}{@render homework?.(card.homework, name)}{/if}{/snippet}
 
 <Page title={words.title(shown)}>

@@ -11,8 +11,8 @@
     taken: { readonly words: string; readonly me: string };
     /** Replaces the explanation. */
     status?: Snippet | undefined;
-    /** What the name's owner can do instead of coming in by name. */
-    instead?: Snippet | undefined;
+    /** What the name's owner can do instead of coming in by name. It is given the way to come in by name after all. */
+    instead?: Snippet<[() => void]> | undefined;
     onanswer: (answer: JoinAnswer) => void;
     /** Called when the user asks to come in as the existing person with this name. */
     onme: (name: string) => void;
@@ -35,7 +35,7 @@
         <p>{code === 'ask-host' ? m.refusal_ask_host() : m.refusal_which_student()}</p>
       {/if}
     </div>
-    {#if code === 'name-taken'}{@render instead?.()}{/if}
+    {#if code === 'name-taken'}{@render instead?.(() => names.length === 1 && onme(names[0] ?? ''))}{/if}
     {#if code === 'which-student'}
       <TextField
         id="identifier"

@@ -220,6 +220,49 @@ describe('giving a device to another student', () => {
   });
 });
 
+describe('giving a device back', () => {
+  /** Off the roster, Cy's own phone has earned 100, and an impostor's 0. */
+  async function withImpostor() {
+    const scene = await deviceClass();
+    const { term, join } = scene;
+    const phone = await term.attend('Cy');
+    const { token: impostor } = await join('Cy');
+    await term.step('ticket');
+    await term.ticket(impostor, Array(5).fill(false));
+    await term.ticket(phone, Array(5).fill(true));
+    await term.nextMeeting();
+    const record = await term.recordOf('Cy');
+    async function everything() {
+      const { devices, aliases } = (await term.records()).find((one) => one.record === record) ?? {};
+      const trust = Object.fromEntries(devices?.map((one) => [one.who, one.trust]) ?? []);
+      return [await term.table(), await scene.conflictIn(record, 'meeting_1'), trust, aliases];
+    }
+    return { term, record, everything, before: await everything() };
+  }
+
+  test.each([
+    ['s1', 'the new student into the old'],
+    ['s1', 'the old student into the new'],
+    ['s2', 'the new student into the old'],
+    ['s2', 'the old student into the new'],
+  ])('restores the name, the marks and the trust of %s, by merging %s', async (who, direction) => {
+    const { term, record, everything, before } = await withImpostor();
+    await term.records({ type: 'move-work', record, who });
+    const other = await term.recordOf('Cy (2)');
+    await term.restart();
+    const [from, into] = direction.startsWith('the new') ? [other, record] : [record, other];
+    await term.records({ type: 'merge', from, into });
+    expect(await everything()).toEqual(before);
+  });
+
+  test('restores them too if it had been given to a classmate', async () => {
+    const { term, record, everything, before } = await withImpostor();
+    await term.records({ type: 'move-work', record, who: 's1', to: 'r2' });
+    await term.records({ type: 'move-work', record: 'r2', who: 's1', to: record });
+    expect(await everything()).toEqual(before);
+  });
+});
+
 describe('deleting a device’s work', () => {
   test('signs the device out, adds no student, and lets the other try count', async () => {
     const { term, flags, actions, cellsOf, first } = await conflict();
@@ -340,7 +383,7 @@ describe('on a teaching team', () => {
     const { term, invite } = await twoConflicts();
     const assistant = await invite('Tam', 'assistant', ['Mon']);
     const before = await term.book();
-    expect(assistant.desk.flagged).toEqual([{ record: 'r1', column: 'homework_1' }]);
+    expect(assistant.desk.flagged).toEqual([{ record: 'r1', name: 'Ada', column: 'homework_1' }]);
     for (const command of [
       choose,
       { ...choose, counts: undefined },
@@ -366,7 +409,7 @@ describe('on a teaching team', () => {
     expect(JSON.stringify(accepted(await run(marker, choose)))).not.toContain('Zebulon');
     const { changes } = accepted(await term.instructor.request('markHistory', { record: 'r1', column: 'homework_1' }));
     expect(changes).toMatchObject([{ action: 'choose', by: marker.desk.you.id }]);
-    expect((await term.desk()).flagged).toEqual([{ record: 'r2', column: 'homework_1' }]);
+    expect((await term.desk()).flagged).toEqual([{ record: 'r2', name: 'Zebulon', column: 'homework_1' }]);
   });
 
   test('any assistant sees and lets in the devices of their own sections that are locked out', async () => {

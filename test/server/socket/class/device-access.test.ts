@@ -124,6 +124,7 @@ function table({ code, token, room, sheet, attempt, pin }) {
     ['attend', { code, name: ANA, token }, ALL],
     ['claim', { code, name: ANA, token, again: false }, ALL],
     ['namesake', { code, token }, ALL],
+    ['dropName', { code, token }, ALL],
     ['study leave', {}, IN],
   ];
 }

@@ -299,3 +299,37 @@ test('a class that admits only its roster gives no homework or seat to other nam
   expect(await term.phone.enterClass(term.code, early)).toMatchObject({ code: 'not-on-roster' });
   accepted(await term.begin(2, { name: ANA }));
 });
+
+describe('a device that gives up its name', () => {
+  test('leaves no student behind if it has only opened homework', async () => {
+    const { term, ask, join } = await deviceClass();
+    const before = await term.table();
+    const { token } = await join('Ana');
+    const sheet = await term.homework(1, { as: token }, []);
+    await ask('worksheet', { assignment: 1, token: sheet, command: { type: 'pose' } });
+    expect(await ask('dropName', { token })).toEqual({ ok: true, dropped: true });
+    expect(await term.table()).toEqual(before);
+    await term.restart();
+    expect(await term.table()).toEqual(before);
+  });
+
+  test('gets the same answer under a name on the roster, whose next device is its first', async () => {
+    const { term, ask, join } = await deviceClass();
+    expect(await ask('dropName', { token: (await join(ANA)).token })).toEqual({ ok: true, dropped: true });
+    expect(await join(ANA)).not.toHaveProperty('provisional');
+    expect(await term.table()).toHaveLength(2);
+  });
+
+  test.each([
+    ['has answered a question', ({ term }, token) => term.homework(1, { as: token }, [false])],
+    ['is paired with another', ({ term }, token) => term.pair(token)],
+    ['is open in another tab', ({ term }, token) => term.enter(token)],
+    ['has a note', ({ adjust }) => adjust('rs1', 'homework_1', { note: 'Ill' })],
+  ])('stays a student if it %s', async (_, act) => {
+    const scene = await deviceClass();
+    const { token } = await scene.join('Cy');
+    await act(scene, token);
+    expect(await scene.ask('dropName', { token })).toEqual({ ok: true });
+    expect(await scene.term.table()).toHaveLength(3);
+  });
+});
