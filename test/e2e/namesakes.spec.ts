@@ -38,19 +38,22 @@ test('namesakes on the roster share a computer, in a class and in an assignment'
   await press(page, 'Join class');
   await expect(page.getByRole('main').getByText('You’ve joined as Wang Wei')).toBeVisible();
 
-  let tab = await reopen(page, `/class/${code}`);
+  // The first tab stays open, because a name that is left with nothing done under it is forgotten.
+  let tab = await reopen(await page.context().newPage(), `/class/${code}`);
   await press(tab, 'Not you? Switch');
   await joinWith(tab, '0012');
   await expect(tab.getByRole('main').getByText('You’ve joined as Wang Wei (2)')).toBeVisible();
   tab = await reopen(tab, `/class/${code}`);
   await expect(tab.getByRole('status').getByText('You’ve joined as Wang Wei (2)')).toBeVisible();
+  const keys = () => instructor.desk.students.map(({ key }) => key);
+  expect(keys()).toEqual(['id:0013', 'id:0012']);
   await look(tab, 'door-resumed', 'phone-light-en');
   await press(tab, 'Not you? Switch');
   await tab.getByLabel('Your name').fill('Wang Wei');
   await press(tab, 'Join class');
   await press(tab, 'I’m Wang Wei');
   await expect(tab.getByRole('main').getByText(/^You’ve joined as Wang Wei$/)).toBeVisible();
-  expect(instructor.desk.students.map(({ key }) => key)).toEqual(['id:0013', 'id:0012']);
+  await expect.poll(keys).toEqual(['id:0013']);
 
   await instructor.request('roster', { students, only: false });
   await instructor.rule({ type: 'assign', lesson: 'one-officer', own: false, title: null, until: null });

@@ -283,6 +283,54 @@ test('a namesake says so after answering, and from the gradebook’s cell become
   await page.keyboard.press('Escape');
   await expect(page.getByRole('row', { name: /Ana \(2\)/ })).toBeVisible();
   await expect(instructor.button(/flagged/)).toHaveCount(0);
+
+  await instructor.tab('Students');
+  await instructor.button(/^Ana \(2\)/).click();
+  await page.locator('summary', { hasText: 'Student record' }).click();
+  await page.getByLabel('Another record of the same student').selectOption('Ana');
+  await instructor.button(/^Merge$/).click();
+  await expect(page.getByRole('dialog', { name: 'Ana', exact: true })).toContainText('Merged.');
+  await page.keyboard.press('Escape');
+  await expect(page.getByText('More than one device has worked under the name Ana.')).toBeVisible();
+});
+
+test('a student whose phone has died goes on without a code, and then pairs a third device with her laptop', async ({
+  page,
+  browser,
+}) => {
+  await page.setViewportSize(LAPTOP);
+  const instructor = await instructorAt(page);
+  const { code } = instructor;
+  await besideDesk(page, (desk) => desk.rule(HOMEWORK));
+  const { page: phone } = await attend(browser, code, 'Ana Silva', { viewport: PHONE });
+  await phone.close();
+
+  const laptop = await homeworkAs(browser, code, 'Ana Silva');
+  await press(laptop, 'Yes, connect my other device');
+  await expect(laptop.getByRole('dialog')).toContainText('anything unfinished starts again');
+  await inspect(laptop, 'device-no-code');
+  await press(laptop, 'Continue without a code');
+  await answerOne(laptop);
+  await laptop.goto(`/class/${code}`);
+  await laptop.getByRole('main').getByRole('button', { name: 'My marks' }).click();
+  await expect(laptop.getByRole('dialog')).toContainText('Understanding on this device');
+  await expect(laptop.getByRole('dialog')).not.toContainText('Average');
+  await inspect(laptop, 'device-own-marks');
+  await laptop.keyboard.press('Escape');
+
+  // She first gives only part of her name.
+  const third = await homeworkAs(browser, code, 'Ana');
+  await third.getByText('Back to the assignment').click();
+  await press(third, 'Not you? Switch');
+  await third.getByLabel('Your name or student number').fill('Ana Silva');
+  await press(third, 'Open homework');
+  await press(third, 'Yes, connect my other device');
+  await press(laptop, 'Class');
+  await enterPin(third, await showPin(laptop));
+  await press(third, 'Open homework');
+  await expect(third.getByText(/^Question [12] of 3/)).toBeVisible();
+  await expect(third.getByText(EARLIER_TRY)).toHaveCount(0);
+  await expect.poll(() => deviceCounts(page)).toEqual({ 'Ana Silva': 2 });
 });
 
 test('from a student’s devices, the instructor gives one to a classmate', async ({ page, browser }) => {

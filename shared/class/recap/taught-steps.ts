@@ -1,6 +1,7 @@
 /** A sitting's steps as they really went, each with its result. */
 import type { Outlined } from '../../engine/game/outline.ts';
-import { currentMarks } from '../marks/scope-marks.ts';
+import { countedVisit } from '../marks/meeting-work.ts';
+import { heldSittings } from '../marks/sitting-marks.ts';
 import type { MeetingStep } from '../model/agenda.ts';
 import type { ClassState } from '../model/class.ts';
 import type { VoteTally } from '../model/discussion.ts';
@@ -10,6 +11,7 @@ import { talliesIn, wasRevealed } from '../state/discussion.ts';
 import { activityPuzzleOf } from '../state/puzzle-work.ts';
 import { shownSteps } from '../state/shown-agenda.ts';
 import { fullPortfolio } from '../steps/table.ts';
+import type { StudentRecord } from '../students/records.ts';
 import { traitsOf } from '../model/step-traits.ts';
 
 export interface Share {
@@ -33,14 +35,19 @@ export interface TaughtStep extends Pick<MeetingStep, 'kind' | 'title'> {
 }
 
 /** `state` must include the sitting's shelved work. */
-export function taughtSteps(protocols: Outlined, state: ClassState, sitting: number): readonly TaughtStep[] {
+export function taughtSteps(
+  protocols: Outlined,
+  state: ClassState,
+  sitting: number,
+  students: readonly StudentRecord[],
+): readonly TaughtStep[] {
   const steps = shownSteps(state.taught?.get(sitting) ?? state.plan.steps);
   const visits = chronicleOf(state, sitting).visits.filter(({ id }, i, all) => id !== all[i - 1]?.id);
   return visits.map(({ id, kind, at }, i) => {
     const step = steps.find((one) => one.id === id && one.kind === kind);
     const next = visits[i + 1];
     const isFirst = visits.findIndex((one) => one.id === id) === i;
-    const result = isFirst ? resultOf(protocols, state, sitting, { kind, ...step, id }) : undefined;
+    const result = isFirst ? resultOf(protocols, state, sitting, { kind, ...step, id }, students) : undefined;
     const title = step?.title?.trim();
     return { kind, ...(title && { title }), at, lasted: next ? next.at - at : null, ...(result && { result }) };
   });
@@ -51,20 +58,28 @@ function resultOf(
   state: ClassState,
   sitting: number,
   step: Pick<MeetingStep, 'kind'> & { readonly id: string; readonly puzzle?: string },
+  students: readonly StudentRecord[],
 ): StepResult | undefined {
   const { hasPuzzle, votes, ticket } = traitsOf(step);
-  if (hasPuzzle) return puzzleResult(protocols, state, sitting, step.puzzle);
+  if (hasPuzzle) return puzzleResult(protocols, state, sitting, students, step.puzzle);
   if (votes !== null) return votesResult(state, sitting, step.id);
-  return ticket === 'open' ? ticketResult(protocols, state, sitting) : undefined;
+  return ticket === 'open' ? ticketResult(protocols, state, sitting, students) : undefined;
 }
 
-function puzzleResult(protocols: Outlined, state: ClassState, sitting: number, named?: string): StepResult | undefined {
+function puzzleResult(
+  protocols: Outlined,
+  state: ClassState,
+  sitting: number,
+  students: readonly StudentRecord[],
+  named?: string,
+): StepResult | undefined {
   const activity = named === undefined ? 'warm-up' : `warm-up ${named}`;
   const puzzle = activityPuzzleOf(protocols, state, sitting, activity);
-  const everyone = [...workIn(fullPortfolio(state), { meeting: sitting }).values()];
-  const offered = everyone.filter(({ activities }) => activity in activities);
+  const everyone = workIn(fullPortfolio(state), { meeting: sitting });
+  const works = students.map(({ pseudonyms }) => pseudonyms.flatMap((who) => everyone.get(who) ?? []));
+  const offered = works.filter((own) => own.some(({ activities }) => activity in activities));
   if (puzzle === undefined || offered.length === 0) return undefined;
-  const count = offered.filter(({ solutions = {} }) => activity in solutions).length;
+  const count = offered.filter((own) => own.some(({ solutions = {} }) => activity in solutions)).length;
   return { of: 'puzzle', puzzle, solved: { count, all: offered.length } };
 }
 
@@ -86,8 +101,14 @@ function votesResult(state: ClassState, sitting: number, id: string): StepResult
   return held.length === 0 ? undefined : { of: 'votes', numbers: asked.map(({ number }) => number), rounds: held };
 }
 
-function ticketResult(protocols: Outlined, state: ClassState, sitting: number): StepResult | undefined {
-  const marks = Object.values(state.term.ended[sitting - 1]?.marks ?? currentMarks(protocols, state));
+function ticketResult(
+  protocols: Outlined,
+  state: ClassState,
+  sitting: number,
+  students: readonly StudentRecord[],
+): StepResult | undefined {
+  const held = heldSittings(protocols, state).filter(({ number }) => number === sitting);
+  const marks = students.flatMap((record) => countedVisit(state, held, record)?.marks ?? []);
   const given = marks.flatMap(({ understanding, ungraded }) => (ungraded ? [] : understanding));
   return given.length === 0 ? undefined : { of: 'ticket', mean: sum(given) / given.length };
 }

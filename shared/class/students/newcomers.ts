@@ -1,6 +1,6 @@
 /** Where a device goes that has only typed a name: into the record of that name, where it is known only if it is the first. */
 import type { ClassState } from '../model/class.ts';
-import { NO_WORK, type Work } from '../model/evidence.ts';
+import type { Work } from '../model/evidence.ts';
 import type { Joined } from '../model/people.ts';
 import { isStudent } from '../state/students.ts';
 import {
@@ -102,18 +102,24 @@ export function hasNoDevice(enrolled: Enrolled, record: StudentRecord): boolean 
   );
 }
 
-/** Whether the pseudonym has answered, solved or played anything, or has been marked for a meeting. */
-function hasWorked({ portfolio, term, attemptRooms }: ClassState, who: string): boolean {
+/** Whether the pseudonym has voted, has played, has been marked for a meeting, or has an entry in the portfolio that `isWork`. */
+function hasWorked(state: ClassState, who: string, isWork: (work: Work) => boolean): boolean {
+  const { portfolio, term, attemptRooms, discussions } = state;
   return (
-    [...portfolio.values()].some((scope) => scope.has(who)) ||
+    [...portfolio.values()].flatMap((scope) => scope.get(who) ?? []).some(isWork) ||
+    discussions.some(({ first, second }) => first.has(who) || second.has(who)) ||
     term.ended.some(({ marks, unmarked }) => who in marks || unmarked?.includes(who)) ||
     [...attemptRooms.values()].some((rooms) => rooms.has(who))
   );
 }
 
-/** Whether deleting these pseudonyms would lose no work, no attendance and no seat. */
-function isIdle(state: ClassState, pseudonyms: readonly string[]): boolean {
-  return pseudonyms.every((who) => !state.students.get(who)?.place && !hasWorked(state, who));
+/** Whether deleting these pseudonyms would lose no work, no attendance and no seat. By default, opening homework is work. */
+function isIdle(
+  state: ClassState,
+  pseudonyms: readonly string[],
+  isWork: (work: Work) => boolean = () => true,
+): boolean {
+  return pseudonyms.every((who) => !state.students.get(who)?.place && !hasWorked(state, who, isWork));
 }
 
 /** Whether nothing but its devices is stored about the student. */
@@ -124,20 +130,13 @@ function isPlain(record: StudentRecord): boolean {
   );
 }
 
-/**
- * Whether a device has done no more than look around, and nothing else depends on it. The answer is the same whether or not its name
- * is on the roster or in use.
- */
+/** Whether a device has done no more than look around, and nothing else depends on it. It needn't be its name's only one. */
 export function isDisposable(enrolled: Enrolled, { own, record, part, hasProof }: Device): boolean {
-  const { state } = enrolled;
   const isWholeStudent = record.listed === null && own.pseudonyms.length === record.pseudonyms.length;
   const isAlone = partsHeldWith(record, part).flatMap((one) => tokensOf(enrolled, one)).length === 1;
-  // Opening homework leaves an entry in the portfolio, which has nothing done.
   const isBegun = ({ activities, evidence }: Work): boolean =>
     evidence.length > 0 || Object.values(activities).includes(true);
-  const hasBegun = (who: string): boolean =>
-    [...state.portfolio.values()].some((all) => isBegun(all.get(who) ?? NO_WORK));
-  const isUnused = isIdle({ ...state, portfolio: new Map() }, own.pseudonyms) && !own.pseudonyms.some(hasBegun);
+  const isUnused = isIdle(enrolled.state, own.pseudonyms, isBegun);
   return !hasProof && isAlone && isUnused && (!isWholeStudent || isPlain(record));
 }
 

@@ -1,6 +1,7 @@
 /** Builds the recap that one member of the teaching team may see. */
 import type { ClassState } from '../../class/model/class.ts';
 import { workIn } from '../../class/model/evidence.ts';
+import { recordsIn } from '../../class/students/records.ts';
 import type { RecordId, Student } from '../../class/model/people.ts';
 import type { Teacher } from '../../class/model/team.ts';
 import { chronicleOf } from '../../class/parts/chronicle.ts';
@@ -52,7 +53,7 @@ export async function recapView(
     const label = { ...(battle && { battle }), ...(night && { night }) };
     return digest === undefined ? [] : [{ session, at, room, ...label, ...withRecords(digest, recordOf) }];
   });
-  const steps = taughtSteps(protocols, state, sitting.number);
+  const steps = taughtSteps(protocols, state, sitting.number, recordsIn(names.register));
   const isOwn = isOwnSitting(teacher, sitting);
   return {
     sitting,

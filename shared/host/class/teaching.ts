@@ -14,6 +14,7 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import type { OnCommit } from '../base/stream-writer.ts';
 import type { Room } from '../room/room.ts';
 import { payerOf, type ClassLog, type HostClassDecision } from './class-log.ts';
+import { withCountedVotes } from '../../class/marks/meeting-work.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import { settingsFor, type ClassRooms } from './class-rooms.ts';
@@ -116,7 +117,8 @@ export class TeachingCommands {
 
   async shortlist(): Promise<Refused | { readonly ok: true; readonly moments: readonly ShortlistEntry[] }> {
     await this.#markGames(await this.#rooms.all());
-    const state = { ...this.#log.decided, plan: shownAgenda(this.#log.decided.plan) };
+    const counted = withCountedVotes(this.#log.decided, this.#names.register);
+    const state = { ...counted, plan: shownAgenda(counted.plan) };
     return isDiscussStep(state)
       ? { ok: true, moments: await shortlistOf(this.#reading, state) }
       : refused('no-discussion');

@@ -8,7 +8,7 @@ import { bookOf, homework, row } from '../../support/gradebook.ts';
 
 afterEach(cleanup);
 
-const CELL = { record: 'r1', column: 'homework_1' };
+const CELL = { name: 'Ann', record: 'r1', column: 'homework_1' };
 const mark = (understanding) => ({ understanding, participation: 100 });
 const FIRST = { who: 'p1', trust: 'known', done: 5, size: 5, marks: mark(40), counts: true };
 const SECOND = { who: 'p2', trust: 'unknown', done: 4, size: 5, marks: mark(90) };
@@ -77,8 +77,8 @@ test('a closed notice returns only when another mark is flagged', async () => {
   await fireEvent.click(screen.getAllByRole('button').at(-1));
   await show({ flagged: [{ ...CELL }] });
   expect(screen.queryByRole('button')).toBeNull();
-  await show({ flagged: [CELL, { ...CELL, record: 'r2' }] });
-  expect(screen.getByText(/^2 marks/)).toBeTruthy();
+  await show({ flagged: [CELL, { ...CELL, record: 'r2', name: 'Bo' }] });
+  expect(screen.getByText('More than one device has worked under the names Ann and Bo.')).toBeTruthy();
 });
 
 test('an assistant who may not change marks isn’t asked about flags, and lets in everybody who waits', async () => {

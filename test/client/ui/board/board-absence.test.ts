@@ -37,3 +37,10 @@ test('tells a returning player that the seat is theirs again, unless a bot has i
   await rerender({ view: { ...view, seats: view.seats.map((one) => ({ ...one, bot: one.seat === 'P1' })) } });
   expect(container.textContent).not.toContain('The seat is yours again.');
 });
+
+test('says who is away, but not of the seat that a student has left on another device', () => {
+  const view = friendsView({ P1: 'Ada', A1: 'Ada', A2: 'Bo' }, 'Ada');
+  const seats = view.seats.map((one) => ({ ...one, here: one.seat === 'P1' }));
+  const { container } = render(LiveSeats, { view: { ...view, seats, you: { ...view.you, seat: 'P1' } } });
+  expect(container.textContent.match(/\w{2,3} is away/g)).toEqual([expect.stringContaining('Bo')]);
+});

@@ -31,6 +31,7 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       offerPin: { code, token: newToken() },
       pair: { code, token: newToken(), pin: '00000000' },
       namesake: { code, token: newToken() },
+      dropName: { code, token: newToken() },
       beginSignIn: { to: 'http://127.0.0.1/' },
       finishSignIn: { flow: 'forged', response: '' },
       accountLink: { code, proof: 'forged' },

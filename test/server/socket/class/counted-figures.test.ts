@@ -68,6 +68,15 @@ describe('a student’s standings', () => {
   });
 });
 
+test('a meeting’s recap has the mean of the exit tickets that count', async () => {
+  const { term, known, unknown } = await twoDevices();
+  await term.ticket(unknown, ALL_WRONG);
+  await term.ticket(known, ALL_RIGHT);
+  await term.nextMeeting();
+  const { recap } = accepted(await term.instructor.request('recap', { meeting: 1 }));
+  expect(recap.steps.flatMap(({ result }) => result ?? [])).toEqual([{ of: 'ticket', mean: 100 }]);
+});
+
 describe('the dashboard', () => {
   test('reports a failed exit ticket once, and only if it is the try that counts', async () => {
     const { term, known, unknown, settle } = await twoDevices();

@@ -116,7 +116,7 @@ describe('merging student records', () => {
     await term.homework(1, { name: 'Robert Lee' }, NONE);
     expect([(await term.table())[0]?.[3], (await term.desk()).flagged]).toEqual([
       100,
-      [{ record: 'r1', column: 'homework_1' }],
+      [{ record: 'r1', name: 'Robert Lee', column: 'homework_1' }],
     ]);
   });
 
