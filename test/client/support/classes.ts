@@ -69,6 +69,7 @@ export function deskView(rooms: readonly string[], rest: Partial<DashboardView> 
     warmUp: { puzzle: 'accept-everything', solved: 0, shown: null },
     ticket: { students: 0, finished: 0, finishing: 0, fixed: false, own: [], revisit: [] },
     marking: { gradeBy: 'understanding', changes: 0 },
+    records: { changes: 0, requests: 0, unlisted: 0 },
     sheets: { count: 0, changes: 0 },
     keeping: KEEPING,
     asks: [],

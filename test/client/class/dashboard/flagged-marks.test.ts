@@ -8,7 +8,7 @@ import { bookOf, homework, row } from '../../support/gradebook.ts';
 
 afterEach(cleanup);
 
-const CELL = { name: 'Ann', record: 'r1', column: 'homework_1' };
+const CELL = { record: 'r1', column: 'homework_1' };
 const mark = (understanding) => ({ understanding, participation: 100 });
 const FIRST = { who: 'p1', trust: 'known', done: 5, size: 5, marks: mark(40), counts: true };
 const SECOND = { who: 'p2', trust: 'unknown', done: 4, size: 5, marks: mark(90) };
@@ -77,7 +77,12 @@ test('a closed notice returns only when another mark is flagged', async () => {
   await fireEvent.click(screen.getAllByRole('button').at(-1));
   await show({ flagged: [{ ...CELL }] });
   expect(screen.queryByRole('button')).toBeNull();
-  await show({ flagged: [CELL, { ...CELL, record: 'r2', name: 'Bo' }] });
+  await show({
+    flagged: [
+      { ...CELL, name: 'Ann' },
+      { ...CELL, record: 'r2', name: 'Bo' },
+    ],
+  });
   expect(screen.getByText('More than one device has worked under the names Ann and Bo.')).toBeTruthy();
 });
 
