@@ -1,12 +1,22 @@
 /** Where a device goes that has only typed a name: into the record of that name, where it is known only if it is the first. */
 import type { ClassState } from '../model/class.ts';
+import type { Work } from '../model/evidence.ts';
 import type { Joined } from '../model/people.ts';
 import { isStudent } from '../state/students.ts';
-import { isAdmissible, isConfirmed, pairedWith, withoutToken, type Enrolled } from './devices.ts';
+import {
+  isAdmissible,
+  isConfirmed,
+  pairedWith,
+  tokensOf,
+  withoutToken,
+  type Device,
+  type Enrolled,
+} from './devices.ts';
 import { identify, isNameInUse, type SelfIdentification, type TypedNames } from './identify.ts';
 import {
   addedTo,
   isUnusedRecord,
+  partsHeldWith,
   partWith,
   recordsIn,
   rosterOf,
@@ -92,18 +102,42 @@ export function hasNoDevice(enrolled: Enrolled, record: StudentRecord): boolean 
   );
 }
 
-/** Whether the pseudonym has answered, solved or played anything, or has been marked for a meeting. */
-function hasWorked({ portfolio, term, attemptRooms }: ClassState, who: string): boolean {
+/** Whether the pseudonym has voted, has played, has been marked for a meeting, or has an entry in the portfolio that `isWork`. */
+function hasWorked(state: ClassState, who: string, isWork: (work: Work) => boolean): boolean {
+  const { portfolio, term, attemptRooms, discussions } = state;
   return (
-    [...portfolio.values()].some((scope) => scope.has(who)) ||
+    [...portfolio.values()].flatMap((scope) => scope.get(who) ?? []).some(isWork) ||
+    discussions.some(({ first, second }) => first.has(who) || second.has(who)) ||
     term.ended.some(({ marks, unmarked }) => who in marks || unmarked?.includes(who)) ||
     [...attemptRooms.values()].some((rooms) => rooms.has(who))
   );
 }
 
-/** Whether deleting these pseudonyms would lose no work, no attendance and no seat. */
-function isIdle(state: ClassState, pseudonyms: readonly string[]): boolean {
-  return pseudonyms.every((who) => !state.students.get(who)?.place && !hasWorked(state, who));
+/** Whether deleting these pseudonyms would lose no work, no attendance and no seat. By default, opening homework is work. */
+function isIdle(
+  state: ClassState,
+  pseudonyms: readonly string[],
+  isWork: (work: Work) => boolean = () => true,
+): boolean {
+  return pseudonyms.every((who) => !state.students.get(who)?.place && !hasWorked(state, who, isWork));
+}
+
+/** Whether nothing but its devices is stored about the student. */
+function isPlain(record: StudentRecord): boolean {
+  return (
+    record.parts.every(({ entry, link, confirmed }) => (entry ?? link ?? confirmed) === undefined) &&
+    isUnusedRecord({ ...record, pseudonyms: [] })
+  );
+}
+
+/** Whether a device has done no more than look around, and nothing else depends on it. It needn't be its name's only one. */
+export function isDisposable(enrolled: Enrolled, { own, record, part, hasProof }: Device): boolean {
+  const isWholeStudent = record.listed === null && own.pseudonyms.length === record.pseudonyms.length;
+  const isAlone = partsHeldWith(record, part).flatMap((one) => tokensOf(enrolled, one)).length === 1;
+  const isBegun = ({ activities, evidence }: Work): boolean =>
+    evidence.length > 0 || Object.values(activities).includes(true);
+  const isUnused = isIdle(enrolled.state, own.pseudonyms, isBegun);
+  return !hasProof && isAlone && isUnused && (!isWholeStudent || isPlain(record));
 }
 
 /** Whether every place is taken. A student with several devices takes one. */
@@ -124,9 +158,6 @@ function placeHolders({ state, register }: Enrolled): readonly StudentRecord[] {
  */
 export function idleGuestIn(enrolled: Enrolled): StudentRecord | null {
   if (rosterOf(enrolled.register).length === 0) return null;
-  const isPlain = (record: StudentRecord): boolean =>
-    record.parts.every(({ entry, link, confirmed }) => (entry ?? link ?? confirmed) === undefined) &&
-    isUnusedRecord({ ...record, pseudonyms: [] });
   return placeHolders(enrolled).find((one) => isPlain(one) && isIdle(enrolled.state, one.pseudonyms)) ?? null;
 }
 

@@ -77,8 +77,13 @@ test('a closed notice returns only when another mark is flagged', async () => {
   await fireEvent.click(screen.getAllByRole('button').at(-1));
   await show({ flagged: [{ ...CELL }] });
   expect(screen.queryByRole('button')).toBeNull();
-  await show({ flagged: [CELL, { ...CELL, record: 'r2' }] });
-  expect(screen.getByText(/^2 marks/)).toBeTruthy();
+  await show({
+    flagged: [
+      { ...CELL, name: 'Ann' },
+      { ...CELL, record: 'r2', name: 'Bo' },
+    ],
+  });
+  expect(screen.getByText('More than one device has worked under the names Ann and Bo.')).toBeTruthy();
 });
 
 test('an assistant who may not change marks isn’t asked about flags, and lets in everybody who waits', async () => {
