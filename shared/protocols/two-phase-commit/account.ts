@@ -1,7 +1,7 @@
 /** The account of a game of two-phase commit: who decided what, why, and whose letters mattered. */
 import { acceptorsOf, isAcceptor, type Seat } from '../../engine/game/seats.ts';
 import { partiesIn, turningPoints, type Account as AnyAccount, type MoveRef } from '../../engine/replay/account.ts';
-import { faultsIn, gradeMoves, type GradedMoves, type Mistake } from '../../engine/replay/diagnosis.ts';
+import type { Diagnosis } from '../../engine/replay/diagnosis.ts';
 import {
   arrivedBy,
   exchangeFailure,
@@ -14,12 +14,13 @@ import {
   type Trail,
 } from '../../engine/replay/letter-trails.ts';
 import type { SessionIndex } from '../../engine/replay/session-index.ts';
-import { blameFor } from './blame.ts';
 import type { ProtocolEvent } from './events.ts';
 import { starsOf, type Verdict } from './judge.ts';
 import type { Decision, Letter, LetterKind } from './letters.ts';
-import { OFFICER, type RuleId, type Violation } from './outline.ts';
+import { gradedMovesOf, movesIn, type Mistake } from './mistakes.ts';
+import { OFFICER } from './outline.ts';
 import { isProtocolEvent } from './record.ts';
+import { splitIn, type BrokenLink, type PlayedGame, type Split } from './split.ts';
 
 /** A key moment of the game. `letters` are those that it is about. */
 export type AccountPoint = { readonly seq: number; readonly letters: readonly Letter[] } & (
@@ -30,7 +31,10 @@ export type AccountPoint = { readonly seq: number; readonly letters: readonly Le
   /** One general ends another's doubt. */
   | { readonly type: 'relayed'; readonly letter: Letter }
   /** A mistake, or the rain. */
-  | { readonly type: 'fault'; readonly fault: Violation }
+  | { readonly type: 'fault'; readonly fault: Mistake }
+  /** The later move through which a spoilt notebook split the armies. */
+  | { readonly type: 'sequel'; readonly link: BrokenLink }
+  | { readonly type: 'split'; readonly split: Split; readonly result: true }
   | { readonly type: 'hitch'; readonly hitch: FailedLetter<Letter> }
 );
 
@@ -38,8 +42,10 @@ export interface Deed extends MoveRef {
   readonly type: 'yes' | 'veto' | 'commit' | 'abort' | 'relayed';
 }
 
-export interface Account extends AnyAccount<RuleId>, Pick<Verdict, 'decided' | 'inDoubt' | 'broken'> {
+export interface Account
+  extends Omit<AnyAccount, keyof Diagnosis>, Diagnosis<Mistake>, Pick<Verdict, 'decided' | 'inDoubt' | 'broken'> {
   readonly outcome: Verdict['outcome'];
+  readonly failure: Split | null;
   readonly points: readonly AccountPoint[];
   /** The no that reached the officer before the decision. */
   readonly veto: MoveRef | null;
@@ -48,19 +54,14 @@ export interface Account extends AnyAccount<RuleId>, Pick<Verdict, 'decided' | '
   readonly deeds: readonly Deed[];
 }
 
-/** Breaking one of these rules leaves a wrong notebook, so later moves that rely on it are wrong too. */
-const SPOIL_NOTEBOOK: readonly RuleId[] = ['T6', 'T7', 'T8'];
-
 /** `index` is null for a reader who may not have the record. The account then has only what the verdict shows. */
 export function accountOf(verdict: Verdict, index: SessionIndex | null): Account {
   const { outcome, decided, inDoubt, broken, violations } = verdict;
-  const trails = index === null ? [] : trailsOf<Letter>(index);
+  const game = index && playedGameOf(index);
+  const trails = game?.trails ?? [];
   const stars = starsOf(verdict);
-  const faults = gradeMoves(violations, {
-    spoils: ({ by, rule }) => (SPOIL_NOTEBOOK.includes(rule) ? [by] : []),
-    follows: ({ by, root }) => (root ? null : by),
-  });
-  const blame = outcome === 'broken' ? blameIn(faults, index) : [];
+  const graded = gradedMovesOf(violations, game?.moves ?? []);
+  const failure = splitIn(verdict, game, graded);
   const decision = decided[OFFICER] ?? null;
   const votes = (kind: LetterKind) =>
     firstOfEach(trails.filter((one) => one.letter.kind === kind && arrivedBy(one, decision?.seq ?? Infinity)));
@@ -85,9 +86,13 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const lastYes = said.at(-1);
   const sentAt = (seq: number) => trails.filter(({ sent }) => sent === seq);
   const decisive: readonly AccountPoint[] = [
-    ...((blame.length > 0 ? blame : faults.mistakes.slice(0, 1)) as readonly Violation[]).map((fault) =>
+    ...(failure?.causes ?? graded.mistakes.slice(0, 1)).map((fault) =>
       point({ type: 'fault', fault }, fault.seq, sentAt(fault.seq)),
     ),
+    ...(failure?.links ?? [])
+      .filter(({ move, cause }) => move.seq !== cause.seq)
+      .map((link) => point({ type: 'sequel', link }, link.move.seq, sentAt(link.move.seq))),
+    ...(failure ? [point({ type: 'split', split: failure, result: true }, failure.seq, [])] : []),
     ...(decision ? [point({ type: 'decided', value: decision.value }, decision.seq, fromOfficer(decision.value))] : []),
     ...(veto ? [point({ type: 'veto', seat: veto.letter.from }, veto.sent, [veto])] : []),
     ...raidsIn(index ?? { events: [] }).map(({ seat, seq }) => point({ type: 'raid', seat }, seq, [])),
@@ -99,6 +104,8 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     ...firstLoss(trails.flatMap((trail) => deliveryFailure(trail) ?? [])),
     ...prepares.slice(0, 1).map(({ sent }) => point({ type: 'asked' }, sent, prepares)),
   ];
+  // What happened after a split doesn't explain it.
+  const isInTime = ({ seq }: AccountPoint): boolean => seq <= (failure?.seq ?? Infinity);
 
   const deed = (type: Deed['type']) => (trail: Trail<Letter>) =>
     violations.some(({ seq, severity }) => seq === trail.sent && severity === 'unsafe')
@@ -118,23 +125,20 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     decided,
     inDoubt,
     broken,
-    failure:
-      outcome === 'broken' ? { kind: 'split', seq: broken.atomicity ?? broken.validity ?? 0, causes: blame } : null,
+    failure,
     hitches,
-    ...faults,
-    points: index === null ? [] : turningPoints(decisive, others),
+    ...graded,
+    points: index === null ? [] : turningPoints(decisive.filter(isInTime), others.filter(isInTime)),
     veto: veto === undefined ? null : moveOf(veto),
     deeds: stars.agreed ? deeds : [],
     ...partiesIn(index, trails),
   };
 }
 
-/** Without the record the game can't be played again, so only a sole suspect can be named. */
-function blameIn(faults: GradedMoves<Mistake<RuleId>>, index: SessionIndex | null): readonly Mistake<RuleId>[] {
-  const suspects = faultsIn(faults);
-  if (index === null) return suspects.length === 1 ? suspects : [];
+function playedGameOf(index: SessionIndex): PlayedGame {
+  const { header } = index;
   const events = index.events.filter(isProtocolEvent) as readonly ProtocolEvent[];
-  return blameFor(index.header, events, suspects);
+  return { header, events, moves: movesIn(header, events), trails: trailsOf<Letter>(index) };
 }
 
 function firstLoss(hitches: readonly FailedLetter<Letter>[]): readonly AccountPoint[] {

@@ -4,7 +4,7 @@ import { impossibilityOf, type Routing } from '../../engine/game/possible.ts';
 import { recordFormat, standardEvents } from '../../engine/game/record-format.ts';
 import { expect, isPositive, type FieldFault } from '../../engine/game/record-validation.ts';
 import type { RecordEvent } from '../../engine/game/record.ts';
-import type { ProtocolAct, ProtocolEvent } from './events.ts';
+import type { MoveEvent, ProtocolAct, ProtocolEvent } from './events.ts';
 import { kindsSentBy, NOTEBOOK_STATES, REPLIES, writableStates } from './letters.ts';
 import { OFFICER, outline } from './outline.ts';
 
@@ -27,6 +27,9 @@ export const RECORD = recordFormat({
 export function isProtocolEvent(event: RecordEvent): event is ProtocolEvent {
   return RECORD.knows(event);
 }
+
+export const isMove = (event: ProtocolEvent): event is MoveEvent =>
+  event.type === 'sent' || event.type === 'answered' || event.type === 'wrote';
 
 export const isPossible = (messages: MessageLog, event: ProtocolAct): boolean =>
   impossibilityOf(ROUTING, messages, event) === null;

@@ -3,7 +3,8 @@ import { CheckpointedFold } from '#shared/engine/replay/checkpointed-fold.ts';
 import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 import { countUpTo } from '#shared/engine/replay/value-timeline.ts';
 import type { ProtocolEvent } from '#shared/protocols/two-phase-commit/events.ts';
-import { accountOf, type Account } from '#shared/protocols/two-phase-commit/account.ts';
+import { accountOf } from '#shared/protocols/two-phase-commit/account.ts';
+import { correctedGameOf, gameWithout } from '#shared/protocols/two-phase-commit/corrected-game.ts';
 import { isProtocolEvent } from '#shared/protocols/two-phase-commit/record.ts';
 import { advance, newReferee, type Referee } from '#shared/protocols/two-phase-commit/referee.ts';
 import { puzzleFaultWords } from '#client/learning/puzzles/fault-words.ts';
@@ -12,9 +13,6 @@ import kit from '../puzzles/kit.ts';
 import { summaryOf } from '../verdict/summary.ts';
 import { standingOf } from '../standing.ts';
 import { replayPhases, replayStops } from './stops.ts';
-import { correctGame } from '#shared/engine/replay/diagnosis.ts';
-import { judgeRecord } from '#shared/protocols/two-phase-commit/judge.ts';
-import { repairedGame } from '#shared/protocols/two-phase-commit/blame.ts';
 
 function standings(index: SessionIndex): (seat: Seat, seq: number) => SeatCard | null {
   const events = index.events.filter(isProtocolEvent) as readonly ProtocolEvent[];
@@ -34,12 +32,6 @@ export default {
   standings,
   account: accountOf,
   summary: summaryOf,
-  repair: repairedGame,
-  correct: (record, account: Account, asked: Account['mistakes'][number] | undefined) =>
-    correctGame(
-      account,
-      asked,
-      (moves) => repairedGame(record, moves),
-      (game) => judgeRecord(game).outcome !== 'broken',
-    ),
+  repair: gameWithout,
+  correct: correctedGameOf,
 } satisfies Partial<ReplayPart>;

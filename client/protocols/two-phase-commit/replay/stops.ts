@@ -8,18 +8,17 @@ import { m } from '#messages';
 import type { TimelinePhase, TourStop } from '#client/replay/viewer/replay-part.ts';
 import { summaryPhrases } from '#client/replay/viewer/voice.ts';
 import { ruleWords } from '#client/ui/words/by-id.ts';
+import { faultReasonWords } from '../verdict/mistake-words.ts';
 import { captionOf } from '../verdict/summary.ts';
 import { kindWords, stateWords } from '../words.ts';
 
 /** The opening position, and then the account's turning points in dawn's words, each with why it matters. */
 export function replayStops({ header: { armies } }: SessionIndex, account: Account): readonly TourStop[] {
   // In a puzzle, everyone follows the plan, so its account has no mistakes.
-  const points = account.points.filter(
-    (one) => one.type !== 'fault' || one.fault.world === true || account.mistakes.length > 0,
-  );
+  const points = account.points.filter((one) => !isWrongMove(one) || account.mistakes.length + account.rain.length > 0);
   const turning = points.map((point): TourStop => ({
     seq: point.seq,
-    icon: point.type === 'decided' ? 'diamond' : point.type === 'fault' ? 'warn' : undefined,
+    icon: point.type === 'decided' ? 'diamond' : isWrongMove(point) || point.type === 'split' ? 'warn' : undefined,
     moves:
       point.type === 'yes'
         ? point.votes
@@ -31,14 +30,17 @@ export function replayStops({ header: { armies } }: SessionIndex, account: Accou
         point,
         summaryPhrases<Letter>(account, { cast }, ({ kind }) => kindWords(kind)),
       ).words,
-    reason: () => reasonOf(point),
+    reason: () => reasonOf(point, account),
   }));
   return [{ seq: 0, words: () => m.tpc_tour_start({ armies }) }, ...turning];
 }
 
-function reasonOf(point: AccountPoint): string | null {
+const isWrongMove = ({ type }: AccountPoint): boolean => type === 'fault' || type === 'sequel';
+
+function reasonOf(point: AccountPoint, { failure }: Account): string | null {
   switch (point.type) {
     case 'asked':
+    case 'split':
       return null;
     case 'yes':
       return m.tpc_tour_yes_why();
@@ -51,7 +53,9 @@ function reasonOf(point: AccountPoint): string | null {
     case 'relayed':
       return m.tpc_tour_told_why();
     case 'fault':
-      return ruleWords(point.fault.rule, 'why');
+      return faultReasonWords(point.fault, failure);
+    case 'sequel':
+      return ruleWords(point.link.rule, 'why');
     case 'hitch':
       return point.hitch.type === 'captured' ? m.tpc_tour_captured_why() : null;
   }

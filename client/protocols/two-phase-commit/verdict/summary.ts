@@ -3,6 +3,7 @@ import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
 import { seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
 import type { Account, AccountPoint } from '#shared/protocols/two-phase-commit/account.ts';
 import type { Decision, Letter } from '#shared/protocols/two-phase-commit/letters.ts';
+import type { Mistake } from '#shared/protocols/two-phase-commit/mistakes.ts';
 import { OFFICER } from '#shared/protocols/two-phase-commit/outline.ts';
 import type { DawnBattle } from '#client/ui/board/battle.ts';
 import { m } from '#messages';
@@ -10,6 +11,7 @@ import { headlineTone, type SummaryBeat, type Reader, type GameSummary } from '#
 import { summaryPhrases, type SummaryPhrases } from '#client/replay/viewer/voice.ts';
 import { messageFor } from '#client/ui/words/by-id.ts';
 import { kindWords } from '../words.ts';
+import { breakWords, mistakeWords, sequelWords, splitWords } from './mistake-words.ts';
 
 const seatsIn = ({ decided }: Account): readonly Seat[] => Object.keys(decided) as Seat[];
 
@@ -23,18 +25,20 @@ const generalsWho = (account: Account, decision: Decision | undefined): readonly
 export function summaryOf(account: Account, reader: Reader): GameSummary {
   const { outcome, won, decided } = account;
   const voice = summaryPhrases<Letter>(account, reader, ({ kind }) => kindWords(kind));
-  const isPartial = won && !account.stars.together;
-  const words = isPartial ? m.tpc_dawn_head_most() : messageFor(`tpc_headline_${outcome}`);
+  const words = headlineWords(account);
   const waiting = generalsWho(account, undefined);
   const lines = seatsIn(account).map((seat) => {
     const own = decided[seat];
     return { who: seat, words: standingOf(account, seat), ...(own && { seq: own.seq }) };
   });
   return {
-    ...voice.common({
-      agreed: [m.tpc_dawn_star_agreed(), outcome === 'broken' ? m.tpc_dawn_miss_split() : m.tpc_dawn_miss_undecided()],
-      together: waiting.length === 0 ? m.dawn_miss_no_plan() : m.tpc_dawn_miss_waiting({ who: voice.all(waiting) }),
-    }),
+    ...voice.common(
+      {
+        agreed: [m.tpc_dawn_star_agreed(), agreementMissWords(account)],
+        together: waiting.length === 0 ? m.dawn_miss_no_plan() : m.tpc_dawn_miss_waiting({ who: voice.all(waiting) }),
+      },
+      (mistake: Mistake) => mistakeWords(mistake, voice),
+    ),
     headline: { words, won, ...headlineTone(account, won) },
     won,
     outcome: words,
@@ -47,6 +51,17 @@ export function summaryOf(account: Account, reader: Reader): GameSummary {
     insight: reader.seat ? insightWords(account, reader.seat) : null,
     upset: outcome === 'broken' ? 'broken' : null,
   };
+}
+
+function headlineWords({ outcome, won, stars, broken }: Account): string {
+  if (won && !stars.together) return m.tpc_dawn_head_most();
+  const isOnlyInvalid = outcome === 'broken' && broken.atomicity === null;
+  return isOnlyInvalid ? m.tpc_dawn_head_invalid() : messageFor(`tpc_headline_${outcome}`);
+}
+
+function agreementMissWords({ outcome, broken }: Account): string {
+  if (outcome !== 'broken') return m.tpc_dawn_miss_undecided();
+  return broken.atomicity === null ? m.tpc_dawn_miss_invalid() : m.tpc_dawn_miss_split();
 }
 
 function chargeWords(account: Account, { all }: SummaryPhrases<Letter>): string {
@@ -72,7 +87,7 @@ function battleOf(account: Account): DawnBattle {
 
 function causeWords(account: Account, voice: SummaryPhrases<Letter>): readonly string[] {
   const { who, all } = voice;
-  const { outcome, decided, inDoubt, broken, veto } = account;
+  const { outcome, decided, inDoubt, failure, veto } = account;
   const [hitch] = account.hitches;
   const hitches = hitch === undefined ? [] : [voice.hitch(hitch)];
   switch (outcome) {
@@ -88,7 +103,7 @@ function causeWords(account: Account, voice: SummaryPhrases<Letter>): readonly s
       return [reason, m.tpc_story_aborted()];
     }
     case 'blocked':
-      return [m.tpc_story_blocked(), m.tpc_story_blocked_why()];
+      return [m.tpc_story_blocked(), m.tpc_story_blocked_why(), ...conductWords(account, voice)];
     case 'undecided': {
       const waiting = generalsWho(account, undefined);
       const doubting = waiting.filter(({ seat }) => inDoubt.includes(seat));
@@ -97,19 +112,27 @@ function causeWords(account: Account, voice: SummaryPhrases<Letter>): readonly s
         ...(doubting.length === 0 ? [] : [m.tpc_story_doubt({ who: all(doubting) })]),
         ...(idle.length === 0 ? [] : [m.tpc_story_unvoted({ who: all(idle) })]),
       ];
-      return [decided[OFFICER] ? m.tpc_story_untold() : m.tpc_story_no_decision(), ...(hitch ? hitches : left)];
+      return [
+        decided[OFFICER] ? m.tpc_story_untold() : m.tpc_story_no_decision(),
+        ...(hitch ? hitches : left),
+        ...conductWords(account, voice),
+      ];
     }
-    case 'broken': {
-      const attack = generalsWho(account, 'commit');
-      const home = generalsWho(account, 'abort');
-      const split =
-        attack.length > 0 && home.length > 0
-          ? m.tpc_story_split({ attack: all(attack), home: all(home) })
-          : m.tpc_story_both_ways();
-      const blame = voice.causes((fatal) => m.tpc_dawn_fatal(voice.charged(fatal)));
-      return [broken.atomicity === null ? m.tpc_story_invalid() : split, ...blame];
-    }
+    case 'broken':
+      return failure === null ? [] : splitWords(failure, voice);
   }
+}
+
+/** What the players' own moves had to do with a game that has no result. */
+function conductWords(account: Account, voice: SummaryPhrases<Letter>): readonly string[] {
+  const { outcome, decided, mistakes, slowMoves } = account;
+  const decision = decided[OFFICER]?.value;
+  const atOdds = decision ? generalsWho(account, decision === 'commit' ? 'abort' : 'commit') : [];
+  if (atOdds.length > 0) return [m.tpc_story_at_odds({ who: voice.all(atOdds) })];
+  if (mistakes.length + slowMoves.length === 0)
+    return [outcome === 'blocked' ? m.tpc_story_blocked_blameless() : m.tpc_story_blameless()];
+  const leftWaiting = slowMoves.filter(({ move }) => move?.letter && decided[move.letter.to] === null);
+  return leftWaiting.map((one) => mistakeWords(one, voice));
 }
 
 export function captionOf(
@@ -138,8 +161,14 @@ export function captionOf(
     }
     case 'fault': {
       const { fault } = point;
-      const words = fault.world === true ? voice.rained(fault.by) : voice.broke(fault);
+      const words = fault.world === true ? voice.rained(fault.by) : mistakeWords(fault, voice);
       return { words, seats: [fault.by], tone: 'warning' };
+    }
+    case 'sequel':
+      return { words: sequelWords(point.link, voice), seats: [point.link.move.by], tone: 'warning' };
+    case 'split': {
+      const seats = Object.values(point.split.decided).flatMap((some) => some.map(({ seat }) => seat));
+      return { words: breakWords(point.split, voice), seats: [...new Set(seats)], tone: 'warning' };
     }
     case 'hitch':
       return voice.hitchBeat(point.hitch);

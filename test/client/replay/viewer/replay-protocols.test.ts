@@ -55,7 +55,7 @@ describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-
 
 test.each([
   [BLOCKED, /decided to commit.*raided.*Blocked.*can only wait/],
-  [SPLIT, /broke the rule.*wasn’t all or none/],
+  [SPLIT, /aborted without being told to.*attacked, but .* went home.*wasn’t all or none/],
   ['two-phase-commit/one-veto', /said no.*decided to abort.*every army went home/],
 ])('the captions at the turning points of %s tell the game’s story in order', (name, story) => {
   const session = exampleSession(name);

@@ -1,7 +1,6 @@
 /** Live games: moves, help and bots. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { CALM_VALLEY } from '#shared/engine/game/network.ts';
 import { writeRecord } from '#shared/engine/game/record.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
@@ -9,19 +8,16 @@ import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { playerHeader, readinessOf } from '#shared/protocols/two-phase-commit/header.ts';
 import { hintsOn, nextMove, botPatience } from '#shared/protocols/two-phase-commit/help.ts';
 import { judgeRecord } from '#shared/protocols/two-phase-commit/judge.ts';
-import { kindsSentBy, REPLIES, writableStates } from '#shared/protocols/two-phase-commit/letters.ts';
 import { RULES } from '#shared/protocols/two-phase-commit/outline.ts';
 import { hosted } from '#shared/protocols/two-phase-commit/hosted.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { naiveVerdict } from './naive-referee.ts';
+import { LOSSY, randomGame, send, write } from './random-game.ts';
 import { newTable } from './table.ts';
 
 const READY = [true, true, true];
-const LOSSY = { ...CALM_VALLEY, capture: 0.2, delay: 0.2, copy: 0.2 };
 const MINUTE = 60_000;
-const send = (kind, ...to) => ({ type: 'send', kind, to });
-const write = (state) => ({ type: 'write', entry: { state } });
 const lettersIn = ({ state }) => [...state.referee.messages.letters.values()];
 
 /** Every two seconds, `meanwhile` runs and then each bot may move. */
@@ -39,36 +35,6 @@ function runBots(table, { bots = table.seats, lasting = 30 * MINUTE, meanwhile =
     }
   }
   return judgeRecord(table.record);
-}
-
-function randomMove({ seat, received }, seats, random) {
-  const state = random.pick(writableStates(seat));
-  const letter = random.pickFrom([...received.values()])?.letter;
-  if (letter && random.chance(0.7)) {
-    const kind = random.pick([...REPLIES[letter.kind], null]);
-    return { type: 'answer', re: letter.id, entry: random.chance(0.3) ? {} : { state }, reply: kind && { kind } };
-  }
-  if (random.chance(0.4)) return write(state);
-  return send(random.pick(kindsSentBy(seat)), random.pick(seats.filter((other) => other !== seat)));
-}
-
-/** Mostly correct play, with raids and copies. `slip` gets each random move, and has to make it. */
-function randomGame(seed, level, slip) {
-  const random = prngOf(seed);
-  const table = newTable({ seed: `${seed}`, armies: random.between(2, 5), valley: LOSSY, level });
-  const carelessness = random.pick([0.02, 0.1, 0.4]);
-  for (let turns = random.between(10, 150); turns > 0 && !table.views.P1.ended; turns -= 1) {
-    const seat = random.chance(0.2) ? 'P1' : random.pick(table.seats);
-    const view = table.views[seat];
-    const correct = nextMove(view, table.now);
-    if (view.down || random.chance(0.06)) table.command('red', { type: view.down ? 'recover' : 'raid', seat });
-    else if (random.chance(carelessness)) slip(table, seat, randomMove(view, table.seats, random));
-    else if (correct !== null)
-      expect([hintsOn(view, correct), table.command(seat, correct)], `seed ${seed}`).toEqual([[], null]);
-    table.wait(random.between(0, 3000));
-  }
-  if (random.chance(0.5)) table.command('red', { type: 'raid', seat: 'P1' });
-  return table;
 }
 
 describe('random games with mistakes, copies and raids', () => {
