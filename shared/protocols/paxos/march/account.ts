@@ -2,13 +2,13 @@
 import { seatsOf } from '#shared/engine/game/seats.ts';
 import type { FortStatus } from '../judge/battle.ts';
 import { partiesIn, seatingAt, type Account, type MoveRef } from '#shared/engine/replay/account.ts';
-import { inGameOrder, type Mistake } from '#shared/engine/replay/diagnosis.ts';
 import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 import * as Paxos from '../account/account.ts';
 import { analyseGame, type IndexedGame } from '../account/ballots.ts';
 import { nearMissAfter, type NearMiss } from '../account/near-miss.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
 import { deedsAt, refusesLetter, type NightDeed } from './deeds.ts';
+import { nightDiagnosisOf, type NightFailure } from './diagnosis.ts';
 import type { MarchEvent } from './events.ts';
 import { atFort, hasLongLetters, fortOwner } from './header.ts';
 import { starsOf, type MarchVerdict } from './judge.ts';
@@ -23,7 +23,7 @@ export interface FortAccount {
   readonly status: FortStatus;
   /** Its seqs number the fort's own events, not the night's. */
   readonly account: Paxos.Account;
-  /** Maps the fort's seq to the night's seq, for each event that broke a rule. */
+  /** Maps the fort's seq to the night's. Without the record, it has only the events that broke a rule. */
   readonly seqs: ReadonlyMap<number, number>;
   /** The order that took the fort. Null if it wasn't taken. */
   readonly taker: MoveRef | null;
@@ -34,6 +34,7 @@ export interface FortAccount {
 /** Its moves use the night's seqs, or 0 where that needs the record. It lists deeds even if the armies missed their goal. */
 export interface NightAccount extends Account, Pick<MarchVerdict, 'night' | 'goals' | 'taken' | 'stopped' | 'edition'> {
   readonly armies: number;
+  readonly failure: NightFailure | null;
   readonly forts: readonly FortAccount[];
   /** The fort at which the army stopped. Null if it took them all. */
   readonly gap: number | null;
@@ -73,7 +74,8 @@ export function nightAccountOf(verdict: MarchVerdict, index: SessionIndex | null
     deeds.push(...done.map((deed) => ({ ...deed, fort: number, seq: inNight[deed.seq - 1]?.seq ?? 0 })));
     const taker = order && status === 'taken' ? { seat: order.by, seq: firstSeq(inNight, 'ordered') } : null;
     const nearMiss = game && status !== 'split' ? nearMissIn(game, account) : null;
-    return { number, status, account, seqs: violationSeqs(verdict, number), taker, nearMiss };
+    const seqs = record ? new Map(inNight.map(({ seq }, nth) => [nth + 1, seq])) : violationSeqs(verdict, number);
+    return { number, status, account, seqs, taker, nearMiss };
   });
   const stars = starsOf(verdict);
   const treason = treasonReportOf(verdict, events, games);
@@ -83,14 +85,6 @@ export function nightAccountOf(verdict: MarchVerdict, index: SessionIndex | null
     if (of.seat === treason?.seat) deeds.push({ type: 'unmasked', ...by, fort: null });
   }
 
-  const gathered = (pick: (account: Paxos.Account) => readonly Mistake[]): readonly Mistake[] =>
-    inGameOrder(forts.flatMap((fort) => renumbered(fort, pick(fort.account))));
-  const mistakes = byEnvelope(
-    gathered((account) => account.mistakes),
-    verdict,
-  );
-  const rain = gathered((account) => account.rain);
-  const splits = gathered(({ failure }) => (failure?.kind === 'split' ? failure.causes : []));
   const parties = partiesIn(index, []);
   // The vanguard's moves are attributed to no player.
   const vanguard = record ? seatsOf(table.armies).map((seat) => ({ seat, seq: 0, player: null })) : [];
@@ -114,11 +108,7 @@ export function nightAccountOf(verdict: MarchVerdict, index: SessionIndex | null
     cutShort: record && edition ? cutShortIn(record, verdict) : null,
     longLetters: record && isLong ? summariseLongLetters(games, armies) : null,
     citadel: forts.slice(0, taken).find(({ number }) => fortOwner(table, number) === null)?.taker ?? null,
-    mistakes,
-    slowMoves: gathered((account) => account.slowMoves),
-    safeMoves: gathered((account) => account.safeMoves),
-    rain,
-    failure: outcome === 'broken' ? { kind: 'split', seq: splits.at(-1)?.seq ?? 0, causes: splits } : null,
+    ...nightDiagnosisOf(verdict, forts),
     catches: forts.flatMap(({ account }) => account.catches),
     seatings: [...vanguard, ...parties.seatings],
     isCommanded: true,
@@ -139,11 +129,6 @@ function isPlayedByBots(events: readonly MarchEvent[], parties: Pick<Account, 's
 const firstSeq = (events: readonly MarchEvent[], type: MarchEvent['type']): number =>
   events.find((event) => event.type === type)?.seq ?? 0;
 
-function renumbered({ seqs }: FortAccount, moves: readonly Mistake[]): readonly Mistake[] {
-  const inNight = <V extends { readonly seq: number }>(one: V): V => ({ ...one, seq: seqs.get(one.seq) ?? 0 });
-  return moves.map((one) => ({ ...inNight(one), sequels: one.sequels.map(inNight) }));
-}
-
 /** The verdict lists each violation under both numberings, so this needs no record. */
 function violationSeqs({ forts, violations }: MarchVerdict, fort: number): FortAccount['seqs'] {
   const own = atFort(forts, fort).verdict.violations.toSorted((a, b) => a.seq - b.seq);
@@ -159,25 +144,6 @@ function nearMissIn(game: IndexedGame, { mistakes }: Paxos.Account): NearMiss | 
     if (found !== null) return found;
   }
   return null;
-}
-
-/** The same slip on several pages of one long letter or answer is one mistake. */
-function byEnvelope(mistakes: readonly Mistake[], { violations }: MarchVerdict): readonly Mistake[] {
-  const envelopes = new Map(violations.map(({ seq, envelope }) => [seq, envelope]));
-  const isTogether = (a: number, b: number): boolean =>
-    envelopes.get(a) !== undefined && envelopes.get(a) === envelopes.get(b);
-  const taps: [Mistake, ...Mistake[]][] = [];
-  for (const one of mistakes) {
-    const tap = taps.find((pages) =>
-      pages.some(({ by, rule, seq }) => by === one.by && rule === one.rule && isTogether(seq, one.seq)),
-    );
-    if (tap === undefined) taps.push([one]);
-    else tap.push(one);
-  }
-  return taps.map(([first, ...rest]) => ({
-    ...first,
-    sequels: [...first.sequels, ...rest.flatMap((page) => [page, ...page.sequels])],
-  }));
 }
 
 /** The split fort that ended the night early, if any. Such a dawn coincides with an order or an answer, before the deadline. */

@@ -4,10 +4,13 @@ import type { FortAccount, NightAccount } from '#shared/protocols/paxos/march/ac
 import { DEEDS } from '#shared/protocols/paxos/march/deeds.ts';
 import { atFort } from '#shared/protocols/paxos/march/header.ts';
 import { seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
+import type { Mistake } from '#shared/engine/replay/diagnosis.ts';
 import { m } from '#messages';
 import type { RuleCharge, PlayerCredit, Reader, GameSummary } from '#client/replay/viewer/summary.ts';
 import { moverNameAt } from '#client/replay/viewer/voice.ts';
 import { messageFor } from '#client/ui/words/by-id.ts';
+import { narrationContextOf } from '../../judge/point-words.ts';
+import { failureWords } from '../../judge/proof-words.ts';
 import { summaryOf as paxosSummaryOf } from '../../judge/summary.ts';
 import { tileOf, type FortTile } from '../tiles.ts';
 import { longLetterWords, type LongLetterWords } from './long-letter-words.ts';
@@ -31,7 +34,7 @@ export interface NightSummary extends GameSummary, Pick<NightAccount, 'taken' | 
   readonly forts: readonly FortSummary[];
   /** Where the army stopped, or that nothing stopped it. */
   readonly halt: string;
-  /** The story of the fort at which the army stopped, and of a split fort further on. */
+  /** The story of the fort at which the army stopped, and of the night's failure if that was further on. */
   readonly why: readonly string[];
   /** A short form of `why`, for the film. */
   readonly gist: readonly string[];
@@ -46,7 +49,7 @@ export interface NightSummary extends GameSummary, Pick<NightAccount, 'taken' | 
 }
 
 export function nightSummaryOf(account: NightAccount, reader: Reader): NightSummary {
-  const { taken, goals, armies, gap, citadel, stars, mistakes, cutShort } = account;
+  const { taken, goals, armies, gap, citadel, stars, mistakes, cutShort, failure } = account;
   const { cast } = reader;
   const voice = nightVoice(account, reader);
   const forts = account.forts.map((fort) => fortSummaryOf(fort, account, reader, voice));
@@ -61,20 +64,25 @@ export function nightSummaryOf(account: NightAccount, reader: Reader): NightSumm
   function tell(number: number): readonly string[] {
     const { summary, ruling, tile } = atFort(forts, number);
     const own = atFort(account.forts, number);
-    if (own.status !== 'split')
-      return [m.dawn_sentence(summary.headline), ...summary.cause, ruling ?? []].flat().map(cast.sentence);
+    if (own.status !== 'split') {
+      const opening =
+        number === gap ? m.dawn_sentence(summary.headline) : m.march_dawn_also_failed({ fort: tile.name });
+      return [opening, ...summary.cause, ruling ?? []].flat().map(cast.sentence);
+    }
     const times = [...new Set(own.account.chosen.map(({ value }) => value))];
     const say = number === gap ? m.march_dawn_fort_split : m.march_dawn_also_split;
     const sequel = number === cutShort?.fort ? early : ruling;
     return [
       say({ fort: tile.name, values: listed(times), count: times.length }),
-      ...summary.cause.slice(0, 2),
+      ...summary.cause.map(cast.sentence),
       sequel ?? [],
     ].flat();
   }
   const atGap = gap === null ? [] : tell(gap);
-  const split = cutShort?.fort ?? account.forts.find(({ status }) => status === 'split')?.number;
-  const why = split === undefined || split === gap ? atGap : [...atGap, ...tell(split)];
+  const furtherOn = account.forts
+    .map(({ number }) => number)
+    .filter((number) => number !== gap && (number === failure?.fort || number === cutShort?.fort));
+  const why = [...atGap, ...furtherOn.flatMap(tell)];
   const bots = account.isBotsOnly ? m.march_dawn_bots() : null;
   const prize = citadel ? [cast.sentence(m.march_dawn_citadel({ who: voice.who(citadel) }))] : [];
   const gist = cutShort
@@ -122,9 +130,9 @@ export function nightSummaryOf(account: NightAccount, reader: Reader): NightSumm
     namesMultiPaxos: account.isLong && account.night === 'raids',
     treason: treasonWords(account, voice),
     credits: creditsOf(account, reader, voice),
-    facts: forts.map(({ tile, summary }) => ({
+    facts: forts.map(({ tile, summary, fall }) => ({
       label: tile.name,
-      lines: [summary.headline.words, ...(summary.won ? [] : summary.cause.slice(0, 1))].map((line) => ({
+      lines: [summary.headline.words, ...(fall ? [] : summary.cause.slice(0, 1))].map((line) => ({
         words: cast.sentence(line),
       })),
     })),
@@ -144,11 +152,10 @@ function fortSummaryOf(own: FortAccount, { wasted }: NightAccount, reader: Reade
   const note = m.march_dawn_tile_wasted();
   const isLucky = status !== 'taken' && account.attacked !== null;
   const summary = paxosSummaryOf(account, reader);
-  // A fort where two times were chosen is lost in any case, so the story names only the moves that caused that.
-  const blamed = summary.charges.flatMap(({ isBlamed, words }) => (isBlamed ? words : []));
   return {
     tile: wasted.includes(number) ? { ...tile, note, label: note } : tile,
-    summary: status === 'split' ? { ...summary, cause: blamed } : summary,
+    // A fort where two times were chosen is lost in any case, so its story leaves out what the armies did there.
+    summary: status === 'split' ? { ...summary, cause: failureWords(narrationContextOf(account, reader)) } : summary,
     fall: taker && voice.sentence(m.march_dawn_fell({ fort, who: voice.who(taker) })),
     ruling: status === 'split' ? m.march_dawn_split() : isLucky ? m.march_dawn_unchosen_won() : null,
     nearMiss: nearMissWords(own, fort, reader),
@@ -156,24 +163,47 @@ function fortSummaryOf(own: FortAccount, { wasted }: NightAccount, reader: Reade
   };
 }
 
-/** Every fort's charges, the reader's first. A mistake that ran through a long letter is told once, with all its forts. */
+/** A fort's charge for one of its moves, whose `seq` is the night's. */
+interface Page {
+  readonly fort: number;
+  readonly seq: number;
+  readonly charge: RuleCharge;
+}
+
+/** The night's moves in their forts' words, the reader's first. Moves that read the same are listed once. */
 function chargesOf(account: NightAccount, stories: readonly FortSummary[], voice: NightVoice): readonly RuleCharge[] {
-  const fortOf = new Map(account.forts.flatMap(({ number, seqs }) => [...seqs.values()].map((seq) => [seq, number])));
-  return account.forts
-    .flatMap((fort) =>
-      atFort(stories, fort.number).summary.charges.flatMap((charge) => {
-        const all = charge.seqs.map((seq) => fort.seqs.get(seq) ?? 0);
-        const taps = account.mistakes.filter(({ seq }) => all.includes(seq));
-        const seqs = charge.kind === 'mistake' ? taps.map(({ seq }) => seq) : all;
-        const pages = taps.flatMap(({ sequels }) => sequels);
-        const where = voice.forts([fort.number, ...pages.flatMap(({ seq }) => fortOf.get(seq) ?? [])]);
-        const what = sentences([charge.words, ...rescueWords(fort, charge, voice)]);
-        const isBlamed =
-          charge.isBlamed || pages.some(({ seq }) => account.failure?.causes.some((one) => one.seq === seq));
-        return seqs.length === 0 ? [] : [{ ...charge, seqs, isBlamed, words: m.march_at({ fort: where, what }) }];
-      }),
-    )
-    .sort((a, b) => Number(b.isOwn) - Number(a.isOwn));
+  const pages = account.forts.flatMap((fort) =>
+    atFort(stories, fort.number).summary.charges.flatMap((charge) => {
+      const words = sentences([charge.words, ...rescueWords(fort, charge, voice)]);
+      return charge.seqs.map((seq): Page => ({
+        fort: fort.number,
+        seq: fort.seqs.get(seq) ?? 0,
+        charge: { ...charge, words },
+      }));
+    }),
+  );
+  const charges = new Map<string, RuleCharge>();
+  for (const move of [...account.mistakes, ...account.slowMoves, ...account.safeMoves]) {
+    const charge = chargeFor(move, pages, voice);
+    if (charge === null) continue;
+    const key = `${charge.words} ${charge.isBlamed}`;
+    charges.set(key, { ...charge, seqs: [...(charges.get(key)?.seqs ?? []), move.seq] });
+  }
+  return [...charges.values()].sort((a, b) => Number(b.isOwn) - Number(a.isOwn));
+}
+
+/** A long letter is told by the page that did harm, or else by its first. Its other wrong pages are only named. */
+function chargeFor(move: Mistake, pages: readonly Page[], voice: NightVoice): RuleCharge | null {
+  const own = pages.filter((page) => [move, ...move.sequels].some(({ seq }) => seq === page.seq));
+  const { charge } = own.find((page) => page.charge.isBlamed) ?? own[0] ?? {};
+  if (charge === undefined) return null;
+  const alike = own.filter((page) => page.charge.words === charge.words).map(({ fort }) => fort);
+  const others = own.map(({ fort }) => fort).filter((fort) => !alike.includes(fort));
+  const words = sentences([
+    m.march_at({ fort: voice.forts(alike), what: charge.words }),
+    others.length > 0 && m.march_dawn_same_letter({ forts: voice.forts(others) }),
+  ]);
+  return { ...charge, words };
 }
 
 /** What became of a fort after the armies had refused an order. */
