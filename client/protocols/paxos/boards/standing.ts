@@ -4,7 +4,7 @@ import { samePair, type Pair } from '#shared/protocols/paxos/letters.ts';
 import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
 import { BLANK_GENERAL, NO_KNOWLEDGE, BLANK_OFFICER } from '#shared/protocols/paxos/replay/seat-at.ts';
 import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
-import { valueAt, type ValueTimeline } from '#shared/engine/replay/value-timeline.ts';
+import { countUpTo, valueAt, type ValueTimeline } from '#shared/engine/replay/value-timeline.ts';
 import { m } from '#messages';
 import type { SeatCard } from '#client/replay/viewer/replay-part.ts';
 import { ballotLabel, pairSign } from '../words/letters.ts';
@@ -28,10 +28,14 @@ export const notebookAt = (index: SessionIndex, seat: Acceptor, seq: number): No
   at(index.generals.get(seat), seq, BLANK_GENERAL).notebook;
 
 function generalAt(index: SessionIndex, seat: Acceptor, seq: number): SeatCard {
-  const { notebook, owed } = at(index.generals.get(seat), seq, BLANK_GENERAL);
+  const pages = index.generals.get(seat);
+  const { notebook, owed } = at(pages, seq, BLANK_GENERAL);
+  // An acceptance that kept the general's promise was numbered as high as that promise. Any other should have been refused.
+  const past = pages?.values.slice(0, countUpTo(pages.seqs, seq)) ?? [];
+  const kept = past.findLast((one) => one.owed.accepted?.n === one.owed.promised) ?? BLANK_GENERAL;
   return generalStanding(
     notebook,
-    owed,
+    { ...owed, accepted: kept.owed.accepted },
     index.drawing.chosen.filter((one) => one.seq <= seq),
   );
 }
