@@ -41,7 +41,7 @@ function moveWords({ rule, move }: Pick<BrokenLink, 'rule' | 'move'>, voice: Voi
     case 'T10':
       return m.tpc_slip_unsure(sent);
     case 'T11':
-      return m.tpc_slip_asked(sent);
+      return m.verdict_safe_move({ who });
   }
 }
 

@@ -70,10 +70,13 @@ describe('the night’s summary of a split fort, where two different times were 
     const { why, forts } = summaryAt(night);
     expect(why).toEqual([
       `Ash split: ${value} and 11:00 were both chosen.`,
-      expect.stringMatching(/^Bob proposed 11:00/),
+      expect.stringMatching(/^Bob proposed #11\s11:00 with no promise/),
+      expect.stringMatching(/^Officers must wait for promises/),
       expect.any(String),
     ]);
-    expect([...why.slice(1), ...forts[0].summary.cause, forts[0].ruling].join(' ')).not.toMatch(/chosen|\bwon\b/);
+    expect([...why.slice(1), ...forts[0].summary.cause, forts[0].ruling].join(' ')).not.toMatch(
+      /were both chosen|\bwon\b|took/,
+    );
   });
 
   test('still reports the split if the night didn’t end early', () => {
