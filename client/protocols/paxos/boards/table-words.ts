@@ -115,7 +115,7 @@ export function rowFaultWords({ broke, mark }: Row): string {
 
 /** Empty for a row without a verdict. */
 export function roundVerdictWords(
-  { n, verdict, value, provers }: Row,
+  { n, verdict, value, provers, guessers = [] }: Row,
   table: Table,
   nameOf: (seat: Seat) => string,
 ): string {
@@ -125,8 +125,11 @@ export function roundVerdictWords(
     case 'chosen': {
       if (provers === undefined) return m.round_chosen();
       const isAgain = table.some((row) => row.verdict === 'chosen' && row.n < n);
-      if (provers.length === 0) return isAgain ? m.round_again() : m.round_unseen();
-      return (isAgain ? m.round_again_proved : m.round_proved)({ who: listed(provers.map(nameOf)) });
+      // Proof that came only after its officer had acted is no credit to them.
+      const sure = provers.filter((one) => !guessers.includes(one));
+      if (sure.length > 0) return (isAgain ? m.round_again_proved : m.round_proved)({ who: listed(sure.map(nameOf)) });
+      if (isAgain) return m.round_again();
+      return provers.length === 0 ? m.round_unseen() : m.round_guessed({ who: listed(provers.map(nameOf)) });
     }
     case 'clash':
       return m.round_clash();

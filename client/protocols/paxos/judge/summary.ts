@@ -26,7 +26,9 @@ export function summaryOf(account: Account, reader: Reader): GameSummary {
   const isFought = !isStopped && (isStory ? account.armies.some(({ value }) => value !== null) : ending !== 'chosen');
   const learned = [...account.known, ...account.told].find((one) => one.seat === seat);
   const wasCovered = learned !== undefined && seatingAt(account, learned)?.player === null;
-  const insight = seat === null || plain || wasCovered ? null : account.insights[seat];
+  // Beside a guess, "You knew" would contradict it.
+  const hasGuessed = account.mistakes.some(({ by, severity }) => by === seat && severity === 'belief');
+  const insight = seat === null || plain || wasCovered || hasGuessed ? null : account.insights[seat];
   // After a mistake, "You couldn't have known" would read as its excuse.
   const isExcuse = !stars.clean && (insight?.type === 'answers' || insight?.type === 'general');
   const isLucky = attacked !== null && !stars.agreed && !account.isParted;

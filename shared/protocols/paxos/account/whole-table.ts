@@ -42,6 +42,11 @@ export function wholeGameTable(
   const requests = trails.filter((trail): trail is Trail<Request> => isRequest(trail.letter));
   const made = mistakes.filter(({ seq, severity, world }) => seq <= until && severity === 'unsafe' && !world);
   const placed = made.map((mistake) => ({ ...mistake, re: requestBehind(game, mistake) }));
+  const guessers = proposersOf(index.header.armies).filter((one) =>
+    mistakes.some(
+      ({ by, seq, severity }) => by === one && severity === 'belief' && seq < (verdict.knows[one]?.seq ?? 0),
+    ),
+  );
   return distinctRounds(requests.map(({ letter }) => roundOfRequest(letter))).map((round, nth) => {
     const own = requests.filter(({ letter }) => coversRound(round, roundOfRequest(letter)));
     const replies = trails.filter(({ letter }) => 're' in letter && own.some((one) => one.letter.id === letter.re));
@@ -68,6 +73,7 @@ export function wholeGameTable(
       ...(chosen && {
         verdict: chosen.value === verdict.chosen[0]?.value ? 'chosen' : 'clash',
         provers: proversOf(game, chosen, voters, until),
+        guessers,
       }),
     };
   });

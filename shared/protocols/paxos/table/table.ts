@@ -61,6 +61,8 @@ export interface Row extends Round {
   /** In a whole game: who found out the time from this round, and the rule that the round's officer broke. */
   readonly provers?: readonly Proposer[];
   readonly broke?: RuleId | undefined;
+  /** In a whole game: the officers who acted on a time before they had proof of one. */
+  readonly guessers?: readonly Proposer[];
   readonly blow?: RedArmyAction;
   /** In the consequence of a wrong answer: this round has the answer, or a later move that trusted its notebook. */
   readonly mark?: 'answer' | 'sequel' | undefined;
