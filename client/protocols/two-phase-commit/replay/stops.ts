@@ -1,4 +1,5 @@
 /** The turning points of a game of two-phase commit, and its phases. No stop reveals a later event. */
+import type { MoveRef } from '#shared/engine/replay/account.ts';
 import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 import type { Account, AccountPoint } from '#shared/protocols/two-phase-commit/account.ts';
 import type { JudgedEvent } from '#shared/protocols/two-phase-commit/judge.ts';
@@ -19,12 +20,7 @@ export function replayStops({ header: { armies } }: SessionIndex, account: Accou
   const turning = points.map((point): TourStop => ({
     seq: point.seq,
     icon: point.type === 'decided' ? 'diamond' : isWrongMove(point) || point.type === 'split' ? 'warn' : undefined,
-    moves:
-      point.type === 'yes'
-        ? point.votes
-        : point.type === 'hitch'
-          ? [{ seat: point.hitch.letter.from, seq: point.hitch.sent }]
-          : [],
+    moves: movesNamedIn(point),
     words: (cast) =>
       captionOf(
         point,
@@ -36,6 +32,12 @@ export function replayStops({ header: { armies } }: SessionIndex, account: Accou
 }
 
 const isWrongMove = ({ type }: AccountPoint): boolean => type === 'fault' || type === 'sequel';
+
+function movesNamedIn(point: AccountPoint): readonly MoveRef[] {
+  if (point.type === 'yes') return point.votes;
+  if (point.type === 'split') return Object.values(point.split.decided).flat();
+  return point.type === 'hitch' ? [{ seat: point.hitch.letter.from, seq: point.hitch.sent }] : [];
+}
 
 function reasonOf(point: AccountPoint, { failure }: Account): string | null {
   switch (point.type) {

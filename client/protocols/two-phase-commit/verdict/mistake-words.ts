@@ -45,21 +45,18 @@ function moveWords({ rule, move }: Pick<BrokenLink, 'rule' | 'move'>, voice: Voi
   }
 }
 
-/** What broke, the moves that broke it, and then each rule with its reason. */
+/** What broke, and then each cause with its rule and the reason for it. Causes that share a rule have it after the last. */
 export function splitWords(split: Split, voice: Voice): readonly string[] {
-  const moves = split.causes.flatMap((cause) => [
-    voice.causeWords(cause, (one) => mistakeWords(one, voice)),
-    ...split.links
-      .filter((one) => one.cause === cause && one.move.seq !== cause.seq)
-      .map((one) => sequelWords(one, voice)),
-  ]);
-  // A move that a right notebook wouldn't have excused either has a rule of its own to answer for.
-  const unexcused = split.links.filter(({ move, cause }) => move.seq !== cause.seq && !move.followsNotebook);
-  const rules = [
-    ...split.causes.map((cause) => faultReasonWords(cause, split)),
-    ...unexcused.map(({ rule }) => reasonWords(rule)),
-  ];
-  return [breakWords(split, voice), ...new Set([...moves, ...rules])];
+  const words = split.causes.flatMap((cause) => {
+    const sequel = split.links.find((one) => one.cause === cause && one.move.seq !== cause.seq);
+    const move = voice.causeWords(cause, (one) => mistakeWords(one, voice));
+    const reason = faultReasonWords(cause, split);
+    if (sequel === undefined) return [move, reason];
+    const later = sequelWords(sequel, voice);
+    // A move that the spoilt notebook doesn't excuse has a rule of its own to answer for.
+    return sequel.move.followsNotebook ? [move, later, reason] : [move, reason, later, reasonWords(sequel.rule)];
+  });
+  return [breakWords(split, voice), ...words.filter((one, i) => words.lastIndexOf(one) === i)];
 }
 
 export function breakWords({ property, decided, promised, unpromised, seq }: Split, { all }: Voice): string {
@@ -88,9 +85,11 @@ export function sequelWords(link: BrokenLink, voice: Voice): string {
  * The rule that a mistake broke, and why it exists. If the move broke a link of the argument itself, that link is the reason,
  * because the referee may have charged it only with its notebook entry.
  */
-export function faultReasonWords({ rule, seq, world }: Mistake, split: Split | null): string {
+export function faultReasonWords({ rule, seq, world, move }: Mistake, split: Split | null): string {
   if (world) return m.tpc_story_rain();
-  const link = split?.links.find(({ move }) => move.seq === seq);
+  // Without the record, the mistake has been told by its rule's name already.
+  if (move === undefined) return ruleWords(rule, 'why');
+  const link = split?.links.find((one) => one.move.seq === seq);
   return reasonWords(rule, link?.rule);
 }
 

@@ -400,8 +400,8 @@ describe('the result of a two-phase commit game', () => {
   });
 
   test('blames a split on the general who said yes without writing “prepared”, and calls a right guess lucky', () => {
-    expect(told('break-t6').cause.at(-1)).toContain('Bo broke the rule “Write “prepared” before you say yes”');
-    expect(told('lucky-guess').misses.clean).toMatch(/^1 mistake\. Bo broke.*Luckily/);
+    expect(told('break-t6').cause[1]).toBe('Bo sent “yes” with “working” in the notebook.');
+    expect(told('lucky-guess').misses.clean).toMatch(/^1 mistake\. Bo decided to commit .* did no harm\.$/);
   });
 
   test('blames the fatal slip, and not a harmless one before it', () => {
@@ -409,10 +409,8 @@ describe('the result of a two-phase commit game', () => {
     const isYes = (event) => event.type === 'answered' && event.by === 'A1' && event.reply?.kind === 'yes';
     const events = record.events.map((event) => (isYes(event) ? { ...event, notebook: { state: 'working' } } : event));
     const { cause, misses } = tell({ ...record, events });
-    expect(cause.at(-1)).toContain('Bo broke the rule “After saying yes, wait for the decision”');
-    expect(misses.clean).toMatch(
-      /^2 mistakes\. Al broke.* Bo broke the rule “After saying yes, wait for the decision”\.$/,
-    );
+    expect(cause.slice(1, -1)).toEqual(['Bo said yes, and then aborted without being told to.']);
+    expect(misses.clean).toMatch(/^2 mistakes\. Al sent “yes” with .* Bo said yes, and then aborted/);
   });
 });
 

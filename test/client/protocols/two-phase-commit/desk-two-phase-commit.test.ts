@@ -148,7 +148,7 @@ describe('a general', () => {
     expect(cause).toEqual([
       expect.stringMatching(/^general 2 and general 3 attacked, but general 1 went home/i),
       expect.stringMatching(/general 1 .*After saying yes, wait for the decision/i),
-      expect.stringMatching(/A “yes” is a promise/),
+      expect.stringMatching(/^A “yes” is a promise/),
     ]);
   });
 
