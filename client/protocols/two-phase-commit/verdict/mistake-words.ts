@@ -64,6 +64,7 @@ export function breakWords({ property, decided, promised, unpromised, seq }: Spl
   if (property === 'validity') {
     if (unpromised.length === 0) return m.tpc_story_invalid({ who: all(commit) });
     if (promised.length === 0) return m.tpc_story_no_promise({ who: all(commit) });
+    if (commit.every(({ seat }) => unpromised.includes(seat))) return m.tpc_story_own_yes_missing({ who: all(commit) });
     return m.tpc_story_unpromised({ who: all(commit), silent: all(unpromised.map((seat) => ({ seat, seq }))) });
   }
   const both = abort.filter(({ seat }) => commit.some((one) => one.seat === seat));

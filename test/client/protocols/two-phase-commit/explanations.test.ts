@@ -22,6 +22,7 @@ const COMMITS = 'P1 writes [committed]; P1 commit -> A1; deliver commit; A1 answ
 const SCENES = {
   'a commit before any vote': `${ASKED}; ${COMMITS}`,
   'a commit before the last vote': `${ASKED}; A1 answers prepare with [prepared] yes; deliver yes; ${COMMITS}`,
+  'a commit before one’s own vote': `${ASKED}; A1 answers prepare with [prepared] yes; A2 writes [committed]`,
   'a lucky guess beside the cause': `${VOTED}; deliver yes; P1 writes [committed]; A1 writes [committed]; A2 writes [aborted]`,
   'two guesses': `${VOTED}; A1 writes [committed]; A2 writes [aborted]`,
   'a guess that is passed on': `P1 prepare -> A1 A2 A3; deliver prepare; A1 A2 A3 answer prepare with [prepared] yes; A2 ask -> A3; deliver ask; A3 answers ask with [aborted] abort; deliver abort; A2 answers abort with [aborted]; deliver yes; ${COMMITS}`,
