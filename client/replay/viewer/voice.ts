@@ -57,8 +57,7 @@ export function summaryPhrases<L extends Letter>(account: Account, reader: Reade
   const captor = red ?? m.lesson_role_red();
   const raided = (one: Seat, seq: number): string =>
     (isCommanded ? m.dawn_raid_hit : m.dawn_raided)({ who: who(one, seq) });
-  const charged = ({ by, seq, rule }: Violation) => ({ who: who(by, seq), name: ruleWords(rule) });
-  const broke = (mistake: Violation): string => m.reason_broke(charged(mistake));
+  const broke = ({ by, seq, rule }: Violation): string => m.reason_broke({ who: who(by, seq), name: ruleWords(rule) });
   const rained = (by: Violation['by']): string => m.dawn_rain({ who: cast.label(by) });
 
   /** `isShort`: the board shows what a lost letter said. */
@@ -180,7 +179,7 @@ export function summaryPhrases<L extends Letter>(account: Account, reader: Reade
   }
 
   const all = (moves: readonly MoveRef[]): string => listed(moves.map((move) => who(move.seat, move.seq)));
-  return { who, all, charged, broke, rained, captor, raided, hitch, hitchBeat, common, credits, causeWords, causes };
+  return { who, all, broke, rained, captor, raided, hitch, hitchBeat, common, credits, causeWords, causes };
 }
 
 export type SummaryPhrases<L extends Letter> = ReturnType<typeof summaryPhrases<L>>;

@@ -8,7 +8,7 @@ import { m } from '#messages';
 import type { Reader } from '#client/replay/viewer/summary.ts';
 import { sentences } from '#client/ui/words/text.ts';
 import { sortieWords } from './dawn-words.ts';
-import { narrationContextOf } from './point-words.ts';
+import { narrationContextOf } from './narration.ts';
 
 export function bestMoment(index: SessionIndex, reader: Reader): Moment | null {
   const verdict = judgeRecord(index);

@@ -4,9 +4,11 @@ import type { Slip } from '#shared/protocols/paxos/account/mistakes.ts';
 import { m } from '#messages';
 import { listed, sentences } from '#client/ui/words/text.ts';
 import { pairSign } from '../words/letters.ts';
-import type { Narration } from './point-words.ts';
+import type { Narration } from './narration.ts';
 
-export function mistakeWords(slip: Slip, telling: Narration): string {
+/** A move that broke several rules is told by the one that did the harm. */
+export function mistakeWords(move: Slip, telling: Narration): string {
+  const slip = telling.account.failure?.links.find((link) => link.slip.seq === move.seq)?.slip ?? move;
   const who = telling.who(slip.by, slip.seq);
   return generalWords(slip, who, telling) ?? officerWords(slip, who, telling) ?? telling.broke(slip);
 }

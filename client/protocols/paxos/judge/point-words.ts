@@ -3,23 +3,11 @@ import type { Seat } from '#shared/engine/game/seats.ts';
 import type { Account } from '#shared/protocols/paxos/account/account.ts';
 import type { StallReason } from '#shared/protocols/paxos/account/stalls.ts';
 import type { TurningPoint } from '#shared/protocols/paxos/account/points.ts';
-import type { Letter } from '#shared/protocols/paxos/letters.ts';
 import { m } from '#messages';
-import type { SummaryBeat, Reader } from '#client/replay/viewer/summary.ts';
-import { summaryPhrases, type SummaryPhrases } from '#client/replay/viewer/voice.ts';
-import type { NamedCast } from '#client/ui/words/named-cast.ts';
+import type { SummaryBeat } from '#client/replay/viewer/summary.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
 import { mistakeWords } from './mistake-words.ts';
-
-export interface Narration extends SummaryPhrases<Letter> {
-  readonly account: Account;
-  readonly cast: NamedCast;
-}
-
-export function narrationContextOf(account: Account, reader: Reader): Narration {
-  const red = reader.red ?? (account.fort?.night === 'turncoat' ? m.fort_turncoat() : null);
-  return { ...summaryPhrases(account, { ...reader, red }, letterLabel), account, cast: reader.cast };
-}
+import type { Narration } from './narration.ts';
 
 /** Describes a turning point for a reader who doesn't see the board. */
 export function turningPointWords(point: TurningPoint, telling: Narration): string {

@@ -9,7 +9,7 @@ import { sentences } from '#client/ui/words/text.ts';
 import { armiesWords } from '../words/armies.ts';
 import { pairSign } from '../words/letters.ts';
 import { mistakeWords } from './mistake-words.ts';
-import type { Narration } from './point-words.ts';
+import type { Narration } from './narration.ts';
 
 export function proofStepWords(step: ProofStep, telling: Narration): string {
   const { who, all, cast } = telling;

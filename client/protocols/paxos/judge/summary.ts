@@ -13,7 +13,8 @@ import { listed, sentences } from '#client/ui/words/text.ts';
 import { generalsWords } from '../words/letters.ts';
 import { armiesWords } from '../words/armies.ts';
 import { mistakeWords } from './mistake-words.ts';
-import { captionOf, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
+import { narrationContextOf, type Narration } from './narration.ts';
+import { captionOf, turningPointWords } from './point-words.ts';
 import { failureWords } from './proof-words.ts';
 import { fortPositionWords } from '../words/forts.ts';
 
@@ -141,7 +142,8 @@ function courseWords(telling: Narration, isFought: boolean): readonly string[] {
   const attacks = account.won && !isParted ? [] : ordersWords(account);
   switch (ending) {
     case 'broken':
-      return [luckWords(account) ?? attacks].flat();
+      // A fort at which two times were chosen is lost, whatever the armies did there.
+      return account.fort === null ? [luckWords(account) ?? attacks].flat() : [];
     case 'undecided':
     case 'guessed':
       return [...attacks, ...(cause.length > 0 ? cause : [m.chosen_none()])];

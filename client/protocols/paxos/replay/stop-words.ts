@@ -8,7 +8,8 @@ import type { TimelinePhase, TourStop } from '#client/replay/viewer/replay-part.
 import { ruleWords } from '#client/ui/words/by-id.ts';
 import { listed } from '#client/ui/words/text.ts';
 import type { Cast } from '#client/ui/words/protocol-words.ts';
-import { captionOf, narrationContextOf } from '../judge/point-words.ts';
+import { narrationContextOf } from '../judge/narration.ts';
+import { captionOf } from '../judge/point-words.ts';
 
 /** The opening position, and then the account's turning points in dawn's words, each with why it matters. */
 export function stopsOf({ header: { armies, letters } }: SessionIndex, account: Account): readonly TourStop[] {

@@ -38,7 +38,7 @@ test.each([
   ['break-g9', 'accepting #2 without raising the promise to match', 'A2 in row 2'],
   ['break-g10', 'lowering the promise from 2 to 1', 'A2 in row 2'],
   ['break-o1', 'proposing #2 07:00 without asking for promises', 'row 2'],
-  ['break-o2', 'proposing #2 07:00 with 1 of the 2 promises needed for that number', 'row 2'],
+  ['break-o2', 'proposing #2 07:00 with 0 of the 2 promises needed for that number', 'row 2'],
   ['break-o3', 'proposing #2 07:00 although a promise reported #1 06:00', 'row 2'],
   ['break-o4', 'proposing #3 06:00 although the highest-numbered report was #2 07:00', 'row 3'],
   ['break-o5', 'proposing both 06:00 and 07:00 under #2', 'row 2'],

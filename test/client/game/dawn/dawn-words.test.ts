@@ -158,7 +158,7 @@ describe('the explanation of a battle that goes wrong', () => {
         'Al and Bo accepted #1 06:00, so it was chosen.',
         wrong,
         expect.stringMatching(/^Officers must propose the time in the highest-numbered report/),
-        'Bo and you accepted #2 07:00, so a second time was chosen.',
+        'Bo and you accepted #2 07:00, so a second attack time was chosen.',
       ],
       wrong,
     ]);
@@ -227,7 +227,7 @@ describe('the explanation of a battle that goes wrong', () => {
         'No majority accepted a time under one number.',
         'Ann and Pia outbid each other for 3 rounds.',
         'Pia had enough promises for #4, but never proposed.',
-        'Nobody broke a rule. Paxos never chooses two times, but it can’t promise to finish.',
+        'Nobody broke a rule. Paxos never chooses two different times, but it can’t promise to finish.',
       ],
       rest: 'Ann and Pia outbid each other for 3 rounds.',
       whatIf: null,

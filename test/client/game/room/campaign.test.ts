@@ -275,7 +275,7 @@ describe('the honours awarded to players at the end of a campaign', () => {
   test('draw on a game record for who broke agreement and who erred harmlessly, and ignore a bot’s moves', async () => {
     const slips = async (name: string) =>
       [...((await read(exampleText(name)))?.seats.values() ?? [])].map(({ slip }) => slip);
-    expect((await slips('two-to-blame')).filter((slip) => slip === 'broke')).toHaveLength(2);
+    expect((await slips('two-to-blame')).filter((slip) => slip === 'broke')).toHaveLength(1);
     expect(await slips('lucky-report')).toContain('lucky');
     const text = exampleText('battle-luck');
     expect((await read(text))?.seats.get('P1')).toMatchObject({

@@ -7,7 +7,7 @@ import type { Reader } from '#client/replay/viewer/summary.ts';
 import { moverNameAt } from '#client/replay/viewer/voice.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
 import { mistakeWords } from '../../judge/mistake-words.ts';
-import { narrationContextOf } from '../../judge/point-words.ts';
+import { narrationContextOf } from '../../judge/narration.ts';
 import { pairSign } from '../../words/letters.ts';
 
 export interface NearMissWords {

@@ -9,8 +9,6 @@ import { m } from '#messages';
 import type { RuleCharge, PlayerCredit, Reader, GameSummary } from '#client/replay/viewer/summary.ts';
 import { moverNameAt } from '#client/replay/viewer/voice.ts';
 import { messageFor } from '#client/ui/words/by-id.ts';
-import { narrationContextOf } from '../../judge/point-words.ts';
-import { failureWords } from '../../judge/proof-words.ts';
 import { summaryOf as paxosSummaryOf } from '../../judge/summary.ts';
 import { tileOf, type FortTile } from '../tiles.ts';
 import { longLetterWords, type LongLetterWords } from './long-letter-words.ts';
@@ -154,8 +152,7 @@ function fortSummaryOf(own: FortAccount, { wasted }: NightAccount, reader: Reade
   const summary = paxosSummaryOf(account, reader);
   return {
     tile: wasted.includes(number) ? { ...tile, note, label: note } : tile,
-    // A fort where two times were chosen is lost in any case, so its story leaves out what the armies did there.
-    summary: status === 'split' ? { ...summary, cause: failureWords(narrationContextOf(account, reader)) } : summary,
+    summary,
     fall: taker && voice.sentence(m.march_dawn_fell({ fort, who: voice.who(taker) })),
     ruling: status === 'split' ? m.march_dawn_split() : isLucky ? m.march_dawn_unchosen_won() : null,
     nearMiss: nearMissWords(own, fort, reader),
