@@ -8,6 +8,7 @@ import type { SessionRecord } from '../engine/game/record.ts';
 import type { Seat } from '../engine/game/seats.ts';
 import type { Verdict, RuleId, Warning } from '../engine/game/verdict.ts';
 import type { PlayerView } from '../engine/game/view.ts';
+import type { Diagnosis } from '../engine/replay/diagnosis.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
 import type { Question } from '../learning/questions/question.ts';
@@ -61,23 +62,21 @@ export interface MoveInGame<Command = Move> {
   readonly seq: number;
   readonly seat: Seat;
   readonly move: Command;
-  readonly rule: RuleId | null;
   /** Ranks moves of the same kind by how much they are worth discussing. */
   readonly interest: number;
-  /** The move made its army attack alone. */
-  readonly alone?: true;
+  /** The seat has sent this letter before, to this recipient or another. */
+  readonly isRepeat: boolean;
 }
 
-export interface AgreementFailure {
-  /** `split`: two different decisions stood. `alone`: an army attacked alone. */
-  readonly kind: 'split' | 'alone';
-  /** The events that brought it about. `rule` is null where the player did nothing wrong. */
-  readonly causes: readonly { readonly seq: number; readonly seat: Seat; readonly rule: RuleId | null }[];
+/** A move, with the rule that the diagnosis says it broke. A question on it is about that rule. */
+export interface GradedTurn<Command = Move> extends Pick<MoveInGame<Command>, 'seat' | 'move'> {
+  readonly rule: RuleId | null;
 }
 
 export interface DiscussionSource<Command = Move, Event = GameEvent, Header = GameHeader, Judged = Verdict> {
   readonly turnsIn: (header: Header, events: readonly Event[]) => readonly MoveInGame<Command>[];
-  readonly upsetIn: (header: Header, events: readonly Event[], verdict: Judged) => AgreementFailure | null;
+  /** The diagnosis that the game's account has. Nothing in a class grades a move or lays blame by itself. */
+  readonly diagnosisOf: (record: SessionRecord, verdict: Judged) => Diagnosis;
   /** The turning points of the game's dawn, in the order in which the page's story tells them. */
   readonly pointsIn: (
     record: SessionRecord,
@@ -91,7 +90,7 @@ export interface DiscussionSource<Command = Move, Event = GameEvent, Header = Ga
   readonly questionBefore: (
     header: Header,
     before: readonly Event[],
-    turn: MoveInGame<Command>,
+    turn: GradedTurn<Command>,
     seed: string,
   ) => Question | null;
   /** Asks about the same decision in an invented position, when the seat's earlier mistake has muddled the real one. */

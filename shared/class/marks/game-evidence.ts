@@ -6,6 +6,7 @@ import type { GameHeader } from '../../engine/game/header.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
+import { causesIn, type Mistake } from '../../engine/replay/diagnosis.ts';
 import { cuedQuestion, cuedQuestionSeed } from '../../learning/lessons/scene-questions.ts';
 import { conceptOfRule, type Concept, type Topic } from '../../learning/questions/concepts.ts';
 import type { Question } from '../../learning/questions/question.ts';
@@ -41,39 +42,34 @@ export function evidenceInMeeting(
   const { splitting } = protocol.teaching;
   if (splitting === undefined) {
     const people = evidenceInGame(protocol, record, aids, decisions, { tracksRules });
-    return new Map(
-      [...people].map(([member, { evidence }]) => [member, withHarm(protocol, record, verdict, evidence)]),
-    );
+    const harmful = causesOfSplit(protocol, record, verdict);
+    return new Map([...people].map(([member, { evidence }]) => [member, withHarm(evidence, harmful)]));
   }
   const found = new Map<Member, readonly Evidence[]>();
   const routine = new Set<string>();
   const verdicts = splitting.verdictsIn(verdict);
   for (const [i, instance] of playedIn(protocols, record.header).instances(record).entries()) {
     const own = splitting.aidsAt(record, aids, i + 1);
+    const harmful = causesOfSplit(protocol, instance, verdicts[i]);
     for (const [member, { evidence }] of evidenceInGame(protocol, instance, own, decisions, { routine })) {
       found.set(member, [
         ...(found.get(member) ?? []),
-        ...withHarm(protocol, instance, verdicts[i], evidence).map((one): Evidence => ({ ...one, ungraded: true })),
+        ...withHarm(evidence, harmful).map((one): Evidence => ({ ...one, ungraded: true })),
       ]);
     }
   }
   return found;
 }
 
-/** Flags the mistakes that the verdict blames for a broken agreement. */
-function withHarm(
-  { teaching }: PlayedProtocol,
-  { header, events }: SessionRecord,
-  verdict: Verdict | undefined,
-  evidence: readonly Evidence[],
-): readonly Evidence[] {
-  if (verdict?.outcome !== 'broken') return evidence;
-  const { causes = [] } = teaching.discussing.upsetIn(header as GameHeader, events as GameEvent[], verdict) ?? {};
-  const isBlamed = ({ source }: Evidence): boolean =>
-    source.kind === 'move' &&
-    !source.stopped &&
-    causes.some(({ seat, rule }) => seat === source.seat && rule !== null && rule === source.rule);
-  return evidence.map((one) => (isBlamed(one) ? { ...one, harmful: true } : one));
+function causesOfSplit({ teaching }: PlayedProtocol, record: SessionRecord, verdict?: Verdict): readonly Mistake[] {
+  return verdict?.outcome === 'broken' ? causesIn(teaching.discussing.diagnosisOf(record, verdict)) : [];
+}
+
+/** Flags the wrong moves that are among these causes. */
+function withHarm(evidence: readonly Evidence[], causes: readonly Mistake[]): readonly Evidence[] {
+  const isCause = ({ source }: Evidence): boolean =>
+    source.kind === 'move' && source.rule !== null && !source.stopped && causes.some(({ seq }) => seq === source.seq);
+  return evidence.map((one) => (isCause(one) ? { ...one, harmful: true } : one));
 }
 
 interface Options {

@@ -1,10 +1,10 @@
 /** A mistake keeps a student on the help list until they get that kind of decision right, or somebody has dealt with it. */
 import type { Move } from '../../engine/game/commands.ts';
-import type { Outline, Outlined, Side } from '../../engine/game/outline.ts';
+import { isMistakeIn, type Outline, type Outlined, type Side } from '../../engine/game/outline.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
-import { conceptOfRule, sidesOf, type Concept } from '../../learning/questions/concepts.ts';
+import { conceptOfRule, protocolOfTopic, sidesOf, type Concept } from '../../learning/questions/concepts.ts';
 import { answeredLetterId, isUnanswered, type Evidence } from '../model/evidence.ts';
 import type { MoveMarker } from '../teaching-part.ts';
 import { isMissed, sideOf, type Standings } from './standing.ts';
@@ -21,6 +21,8 @@ export interface OpenMistake extends Pick<Decision, 'side'> {
   readonly concept: Concept;
   readonly rule: RuleId;
   readonly harmful?: true;
+  /** The move was safe, and only hindered progress. */
+  readonly slow?: true;
 }
 
 /** A game, up to and including the event `seq`. */
@@ -71,7 +73,15 @@ export function openMistakeIn(
   const open = attempts.flatMap(({ concept, source, harmful }, i): OpenMistake[] => {
     if (concept === null || source.kind !== 'move' || source.rule === null) return [];
     if (source.stopped && standings[concept]?.standing !== 'needs-work') return [];
-    const mistake = { concept, side: decisions[i]?.side ?? null, rule: source.rule, ...(harmful && { harmful }) };
+    const { rule } = source;
+    const slow = !isMistakeIn(protocolOfTopic(protocols, concept).outline, rule);
+    const mistake = {
+      concept,
+      side: decisions[i]?.side ?? null,
+      rule,
+      ...(harmful && { harmful }),
+      ...(slow && { slow }),
+    };
     return decisions.slice(i + 1).some((later) => makesUpFor(protocols, mistake, later)) ? [] : [mistake];
   });
   return open.findLast(({ harmful }) => harmful) ?? open.at(-1) ?? null;

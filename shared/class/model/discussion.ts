@@ -11,8 +11,11 @@ export type DiscussionStage = (typeof STAGES)[number];
 export interface Origin extends GameMoment {
   /** The game time of the last event before the move. */
   readonly at: number;
-  /** `alone`: the army attacked alone. `staged`: a bot broke the rule, or the lesson asked a student to. */
-  readonly what: 'broken' | 'stopped' | 'alone' | 'staged' | 'correct';
+  /**
+   * `alone`: the order was right, but too few armies joined the attack. `staged`: a bot broke the rule, or the lesson asked a
+   * student to. `slow`: the move was safe, but hindered progress.
+   */
+  readonly what: 'broken' | 'stopped' | 'alone' | 'staged' | 'slow' | 'correct';
   readonly rule: RuleId | null;
   /** The students whose move it was. */
   readonly students: readonly Student[];

@@ -80,7 +80,7 @@ export interface Evidence {
   readonly practice?: true;
   /** With `tracksRules`: a right move in a position that invited no mistake. */
   readonly routine?: true;
-  /** A mistake that the verdict blames for breaking agreement. */
+  /** A mistake that was a cause of broken agreement. */
   readonly harmful?: true;
   readonly source: MoveSource | QuestionSource | OwnSource | VoteSource;
 }

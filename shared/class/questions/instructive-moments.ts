@@ -1,84 +1,25 @@
 /** Finds the moments of a class's games that are most worth discussing, and turns each into a question. */
-import { personSeated, type GameEvent } from '../../engine/game/events.ts';
-import type { GameHeader } from '../../engine/game/header.ts';
-import type { Verdict } from '../../engine/game/verdict.ts';
+import type { RuleId } from '../../engine/game/verdict.ts';
+import type { Failure } from '../../engine/replay/diagnosis.ts';
 import { conceptsOf, conceptOfRule, type Concept } from '../../learning/questions/concepts.ts';
-import { generateQuestion, type Question } from '../../learning/questions/question.ts';
-import type { Member } from '../../engine/room/events.ts';
+import {
+  generateQuestion,
+  NEWEST_GENERATOR,
+  versionedSeed,
+  type Question,
+  type QuestionSources,
+} from '../../learning/questions/question.ts';
 import { memo } from '../collections.ts';
 import type { GameFilm, Origin, Subject } from '../model/discussion.ts';
-import type { MoveSource } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import { isOwn } from '../model/questions.ts';
-import type { MoveInGame, AgreementFailure } from '../teaching-part.ts';
 import type { ClassProtocol, PlayedProtocol } from '../protocol.ts';
-
-export interface FinishedGame {
-  readonly session: string;
-  readonly room: string;
-  readonly header: GameHeader;
-  readonly events: readonly GameEvent[];
-  readonly verdict: Verdict;
-  readonly students: ReadonlyMap<Member, Student>;
-  /** The moves that the referee stopped. They are not among the events. */
-  readonly stopped: readonly { readonly student: Student; readonly source: MoveSource }[];
-}
-
-export interface CandidateMoment extends MoveInGame {
-  readonly game: FinishedGame;
-  readonly what: Origin['what'];
-  /** Null for a bot. */
-  readonly student: Student | null;
-  /** Set if this move made the game's agreement fail. */
-  readonly upset?: AgreementFailure['kind'];
-}
+import type { CandidateMoment } from './candidate-moments.ts';
 
 export interface RankedSubject extends Subject {
-  readonly upset: AgreementFailure['kind'] | null;
+  readonly upset: Failure['kind'] | null;
   /** How many students made a mistake on the same concept. */
   readonly erring: number;
-}
-
-export function candidateMomentsIn(protocol: PlayedProtocol, game: FinishedGame): readonly CandidateMoment[] {
-  const { header, events, verdict, students } = game;
-  const { marking, discussing } = protocol.teaching;
-  const seatings = events.filter((event) => event.type === 'seated');
-  const played = withUpset(discussing.turnsIn(header, events), discussing.upsetIn(header, events, verdict)).map(
-    (turn): CandidateMoment => {
-      const { seq, seat, rule, alone } = turn;
-      const seated = seatings.findLast((event) => event.seat === seat && event.seq <= seq);
-      const student = students.get((seated && personSeated(seated)) ?? '') ?? null;
-      // A lesson may ask a student to break a rule, and that is not the student's mistake.
-      const isTheirs = rule !== null && student !== null && marking.isStaged?.(header, seat, rule) !== true;
-      const what = alone ? 'alone' : rule === null ? 'correct' : isTheirs ? 'broken' : 'staged';
-      return { ...turn, game, what, student };
-    },
-  );
-  const stopped = game.stopped.flatMap(({ student, source: { seq, seat, command: move, rule } }): CandidateMoment[] =>
-    rule === null || !discussing.isMistake(rule)
-      ? []
-      : [{ game, seq, seat, move, rule, what: 'stopped', student, interest: 2 }],
-  );
-  return [...played, ...stopped];
-}
-
-/** Marks the moves that made agreement fail, and gives each the rule that the referee blames. */
-function withUpset(
-  turns: readonly MoveInGame[],
-  upset: AgreementFailure | null,
-): readonly (MoveInGame & Pick<CandidateMoment, 'upset'>)[] {
-  if (upset === null) return turns;
-  const blamed = new Map(
-    upset.causes.map(({ seq, seat, rule }) => {
-      const own = turns.filter((turn) => turn.seat === seat);
-      // A letter's copies all map to the turn that sent the first. Rain is nobody's move, so it maps to the seat's next turn.
-      const turn = rule === null ? own.find((one) => one.seq >= seq - 1) : own.findLast((one) => one.seq < seq);
-      return [turn ?? own.at(-1), rule];
-    }),
-  );
-  return turns.map((turn) =>
-    blamed.has(turn) ? { ...turn, rule: blamed.get(turn) ?? turn.rule, upset: upset.kind } : turn,
-  );
 }
 
 export const FEWEST_MOMENTS = 3;
@@ -87,7 +28,7 @@ const MAX_MOMENTS = 6;
 /** Each try replays a game's log, so only this many moves of one kind are tried. */
 const TRIES = 8;
 
-const TIERS = { split: 4, upset: 3, alone: 2, broken: 2, stopped: 2, staged: 1, correct: 0 } as const;
+const TIERS = { split: 4, upset: 3, alone: 2, broken: 2, stopped: 2, staged: 1, slow: 1, correct: 0 } as const;
 
 function tierOf({ upset, what }: CandidateMoment): number {
   return TIERS[upset === undefined ? what : upset === 'split' ? upset : 'upset'];
@@ -103,7 +44,7 @@ export interface MomentQuestion extends RankedSubject {
 
 /**
  * The best moments that have not been discussed, at least `fewest` of them. Games whose agreement failed come first,
- * then students' mistakes, mistakes made on purpose, correct moves and generated positions.
+ * then students' mistakes, mistakes made on purpose and slow moves, correct moves and generated positions.
  */
 export function pickBestMoments(
   protocol: ClassProtocol,
@@ -198,7 +139,7 @@ export function* momentQuestions(
 ): Generator<MomentQuestion> {
   const erring = new Map<Concept, Set<Student>>();
   for (const { rule, student, what } of candidates) {
-    if (rule === null || student === null || what === 'staged') continue;
+    if (rule === null || student === null || what === 'staged' || what === 'slow') continue;
     const concept = conceptOfRule([protocol], rule);
     erring.set(concept, (erring.get(concept) ?? new Set<Student>()).add(student));
   }
@@ -219,53 +160,58 @@ export function* momentQuestions(
     .sort((a, b) => a.nth - b.nth)
     .filter(({ candidate }) => count(kindOf(candidate)) <= TRIES);
   for (const { candidate } of toTry) {
-    const { rule, upset = null, game } = candidate;
-    const subject = subjectOf(protocol, candidate, seedFor, () =>
-      candidates.filter((one) => one.game === game && isFresh(one)),
-    );
+    const { rule, upset = null } = candidate;
+    const subject = subjectOf(protocol, candidate, seedFor);
     const students = rule === null ? 0 : (erring.get(conceptOfRule([protocol], rule))?.size ?? 0);
-    if (subject !== null) yield { ...subject, candidate, upset, erring: students };
+    // An imagined position is worth suggesting only for a student's mistake or a failure's cause.
+    if (subject === null || (subject.origin?.similar && tierOf(candidate) < TIERS.broken)) continue;
+    yield { ...subject, candidate, upset, erring: students };
   }
 }
 
-/** The question on a move that the instructor has chosen, which is a generated one if the position makes no fair question. */
-export function subjectOfMove(protocol: PlayedProtocol, candidate: CandidateMoment, seedFor: Seeds): RankedSubject {
-  const [fallback] = protocol.teaching.discussing.fallbacks;
-  const subject = subjectOf(protocol, candidate, seedFor, () => []) ?? {
-    question: generateQuestion([protocol], fallback, seedFor(fallback)),
-    origin: originOf(candidate, true),
-  };
-  return {
-    ...subject,
-    upset: candidate.upset ?? null,
-    erring: Number(candidate.rule !== null && candidate.student !== null),
-  };
+/** The question on a move that the instructor has chosen. Null if there is none about that move. */
+export function subjectOfMove(
+  protocol: PlayedProtocol,
+  candidate: CandidateMoment,
+  seedFor: Seeds,
+): RankedSubject | null {
+  const subject = subjectOf(protocol, candidate, seedFor);
+  const { upset = null, rule, student } = candidate;
+  return subject && { ...subject, upset, erring: Number(rule !== null && student !== null) };
 }
 
-/** A mistake or an upset whose own position makes no fair question gets the nearest one that is fair. */
+/** Whether `subjectOfMove` finds a question. It doesn't depend on who made the move. */
+export function hasQuestion(
+  protocol: QuestionSources[number] & Pick<PlayedProtocol, 'teaching'>,
+  candidate: CandidateMoment,
+): boolean {
+  const { game, seq } = candidate;
+  if (ruleToImagine(candidate) !== undefined) return true;
+  const seed = versionedSeed(protocol, '', NEWEST_GENERATOR);
+  return protocol.teaching.discussing.questionBefore(game.header, game.events.slice(0, seq), candidate, seed) !== null;
+}
+
+/** If its own position makes no fair question, a mistake or a rain gets an imagined one on the same rule. */
+function ruleToImagine({ what, rule, rainRule }: CandidateMoment): RuleId | undefined {
+  return what === 'slow' ? undefined : (rule ?? rainRule);
+}
+
 function subjectOf(
   protocol: PlayedProtocol,
   candidate: CandidateMoment,
   seedFor: Seeds,
-  sameGame: () => readonly CandidateMoment[],
 ): Pick<MomentQuestion, 'question' | 'origin'> | null {
-  const { game, rule, seq, upset } = candidate;
-  const { questionBefore, questionLike, fallbacks } = protocol.teaching.discussing;
-  const concept = rule === null ? null : conceptOfRule([protocol], rule);
-  const nearby = (upset === undefined ? [] : sameGame())
-    .filter((one) => concept === null || (one.rule !== null && conceptOfRule([protocol], one.rule) === concept))
-    .sort((a, b) => Math.abs(a.seq - seq) - Math.abs(b.seq - seq))
-    .filter((one) => one.seq !== seq || one.seat !== candidate.seat);
-  for (const turn of [candidate, ...nearby.slice(0, TRIES)]) {
-    const before = game.events.slice(0, turn.seq);
-    const question = questionBefore(game.header, before, turn, seedFor(`${turn.seq}`));
-    if (question !== null) return { question, origin: originOf(turn, false) };
-  }
-  if (upset === undefined && (concept === null || tierOf(candidate) < TIERS.broken)) return null;
+  const { game, seq } = candidate;
+  const { questionBefore, questionLike } = protocol.teaching.discussing;
+  const before = game.events.slice(0, seq);
   const seed = seedFor(`${seq}`);
-  const like = questionLike?.(game.header, game.events.slice(0, seq), candidate, seed);
+  const question = questionBefore(game.header, before, candidate, seed);
+  if (question !== null) return { question, origin: originOf(candidate, false) };
+  const rule = ruleToImagine(candidate);
+  if (rule === undefined) return null;
+  const like = questionLike?.(game.header, before, candidate, seed);
   return {
-    question: like ?? generateQuestion([protocol], concept ?? fallbacks[0], seed),
+    question: like ?? generateQuestion([protocol], conceptOfRule([protocol], rule), seed),
     origin: originOf(candidate, true),
   };
 }

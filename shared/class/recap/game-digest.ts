@@ -1,19 +1,19 @@
 /** The little that a recap's timeline needs of a finished game. It names people by pseudonym. */
-import { personSeated } from '../../engine/game/events.ts';
+import { letterSentBy, personSeated } from '../../engine/game/events.ts';
+import { isBattle } from '../../engine/game/mode.ts';
 import type { Seat } from '../../engine/game/seats.ts';
-import { isMistake, type RuleId } from '../../engine/game/verdict.ts';
+import type { RuleId } from '../../engine/game/verdict.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
-import type { Member } from '../../engine/room/events.ts';
+import { causesIn, type Diagnosis } from '../../engine/replay/diagnosis.ts';
 import { actRows } from '../marks/acts-spreadsheet.ts';
 import type { Student } from '../model/people.ts';
 import type { PlayedProtocol } from '../protocol.ts';
-import type { FinishedGame } from '../questions/instructive-moments.ts';
-import { isMistakeIn } from '../../engine/game/outline.ts';
+import type { FinishedGame } from '../questions/candidate-moments.ts';
 
 /** `agreed`: the armies won. `broken`: agreement broke. `failed`: it held, but the armies didn't win. */
 export type GameResult = 'agreed' | 'broken' | 'failed';
 
-/** A move that broke a rule. */
+/** A mistake or a slow move. Its rule says which. */
 export interface RuleMark {
   /** In a game of many instances, the one that `seq` counts in. */
   readonly instance?: number;
@@ -23,9 +23,9 @@ export interface RuleMark {
   readonly at: number;
   readonly seat: Seat;
   readonly rule: RuleId;
-  /** The kind of letter that a wrong reply answered, which may decide its concept. Missing for a mistake that was made. */
+  /** The kind of letter that a wrong reply answered, which may decide its concept. Only for a slow or stopped move. */
   readonly answered?: string;
-  /** `decisive`: agreement failed because of it. `stopped`: the referee stopped it, so it isn't in the record. */
+  /** `decisive`: it is a cause of the game's failure. `stopped`: the referee stopped it, so it isn't in the record. */
   readonly kind: 'made' | 'decisive' | 'stopped';
   /** Null if the mistake is nobody's: a bot made it, or the lesson asked for it. */
   readonly student: Student | null;
@@ -43,21 +43,22 @@ export interface GameDigest {
   readonly marks: readonly RuleMark[];
 }
 
-interface MarkedGame extends FinishedGame {
-  /** The wrong moves in the students' evidence. */
-  readonly wrong: FinishedGame['stopped'];
-}
-
 /** `parts` are the game's instances, or else the game itself. `marking` is their protocol. */
 export function digestOfGame(
   played: PlayedProtocol,
   marking: PlayedProtocol,
   whole: FinishedGame,
-  parts: readonly MarkedGame[],
+  parts: readonly FinishedGame[],
 ): GameDigest {
-  const { events, verdict } = whole;
-  const result = verdict.outcome === 'broken' ? 'broken' : played.stars(verdict).agreed ? 'agreed' : 'failed';
-  const marks = parts.flatMap((part) => [...mistakesIn(marking, part), ...otherWrongMoves(marking, part)]);
+  const { header, events, verdict } = whole;
+  const { diagnosisOf } = marking.teaching.discussing;
+  const diagnosed = parts.map((part) => ({ part, diagnosis: diagnosisOf(part, part.verdict) }));
+  // A majority isn't enough to win a battle in which an army attacked at another time.
+  const isLost = isBattle(header) && diagnosed.some(({ diagnosis }) => diagnosis.failure !== null);
+  const result =
+    verdict.outcome === 'broken' ? 'broken' : played.stars(verdict).agreed && !isLost ? 'agreed' : 'failed';
+  const made = diagnosed.flatMap(({ part, diagnosis }) => wrongMovesIn(marking, part, diagnosis));
+  const marks = [...oncePerEnvelope(made), ...parts.flatMap(stoppedMovesIn)];
   return {
     lasted: events.at(-1)?.at ?? 0,
     result,
@@ -89,35 +90,45 @@ function instanceField({ session }: FinishedGame): Pick<RuleMark, 'instance'> {
   return instance === null ? {} : { instance };
 }
 
-/** The students' own mistakes, and anybody's that made agreement fail. Moves that only follow from one are left out. */
-function mistakesIn({ teaching }: PlayedProtocol, game: FinishedGame): readonly RuleMark[] {
-  const { header, events, verdict, students } = game;
+/** The students' own mistakes and slow moves, and anybody's mistake that is a cause of the failure. */
+function wrongMovesIn({ teaching }: PlayedProtocol, game: FinishedGame, diagnosis: Diagnosis): readonly RuleMark[] {
+  const { header, students } = game;
   const { isStaged, isUnknowable } = teaching.marking;
-  const causes = new Set(teaching.discussing.upsetIn(header, events, verdict)?.causes.map(({ seq }) => seq));
-  const violations = verdict.violations.filter((one) => isMistake(one) && (one.root || causes.has(one.seq)));
-  const marks = new Map<string, RuleMark>();
-  const studentOf = (player: Member | null, seat: Seat, rule: RuleId): Student | null =>
-    isStaged?.(header, seat, rule) || isUnknowable?.(rule) ? null : (students.get(player ?? '') ?? null);
-  for (const { seq, at, seat, player, bot, broken } of actRows(game, violations)) {
-    for (const { rule } of broken) {
-      const student = bot ? null : studentOf(player, seat, rule);
+  const { mistakes, slowMoves } = diagnosis;
+  const causes = new Set(causesIn(diagnosis).map(({ seq }) => seq));
+  const slow = new Set(slowMoves.map(({ seq }) => seq));
+  return actRows(game, [...mistakes, ...slowMoves]).flatMap(({ seq, at, seat, player, bot, broken }) =>
+    broken.flatMap(({ rule }): RuleMark[] => {
+      const isNobodys = bot || isStaged?.(header, seat, rule) || isUnknowable?.(rule);
+      const student = isNobodys ? null : (students.get(player ?? '') ?? null);
       const kind = causes.has(seq) ? 'decisive' : 'made';
-      // A letter to several seats is one move.
-      const move = [at, seat, rule].join();
-      const first = marks.get(move);
-      if (kind === 'decisive' || (student !== null && first === undefined))
-        marks.set(move, { ...instanceField(game), seq, at, seat, rule, student, ...first, kind });
-    }
-  }
-  return [...marks.values()];
+      if (student === null && kind === 'made') return [];
+      const answered = slow.has(seq) ? kindAnsweredAt(game, seq) : undefined;
+      return [{ ...instanceField(game), seq, at, seat, rule, ...(answered && { answered }), kind, student }];
+    }),
+  );
 }
 
-/** The moves that the referee stopped, and those that were safe, but count as wrong, such as a refusal without a reason. */
-function otherWrongMoves({ outline }: PlayedProtocol, game: MarkedGame): readonly RuleMark[] {
-  return game.wrong.flatMap(({ student, source: { seq, seat, rule, stopped, letter } }): RuleMark[] => {
-    if (rule === null || (!stopped && isMistakeIn(outline, rule))) return [];
+function kindAnsweredAt({ events }: FinishedGame, seq: number): string | undefined {
+  const answer = events[seq - 1];
+  if (answer?.type !== 'answered') return undefined;
+  return events.map(letterSentBy).find((letter) => letter?.id === answer.re)?.kind;
+}
+
+/** One envelope may carry the same wrong move to several instances. It is marked at one where it was decisive, or else at the first. */
+function oncePerEnvelope(marks: readonly RuleMark[]): readonly RuleMark[] {
+  const gravestFirst = marks.toSorted((a, b) => Number(b.kind === 'decisive') - Number(a.kind === 'decisive'));
+  return marks.filter(({ instance, at, seat, rule }) => {
+    const gravest = gravestFirst.find((one) => one.at === at && one.seat === seat && one.rule === rule);
+    return gravest?.instance === instance;
+  });
+}
+
+function stoppedMovesIn(game: FinishedGame): readonly RuleMark[] {
+  return game.stopped.flatMap(({ student, source: { seq, seat, rule, letter } }): RuleMark[] => {
+    if (rule === null) return [];
     const at = game.events[seq - 1]?.at ?? 0;
     const move = { ...instanceField(game), seq, at, seat, rule, ...(letter && { answered: letter.kind }) };
-    return [{ ...move, kind: stopped ? 'stopped' : 'made', student }];
+    return [{ ...move, kind: 'stopped', student }];
   });
 }

@@ -80,7 +80,9 @@ export function pickWorthShowing(
       picked.push({ origin: subject.origin, upset: subject.upset, concept: conceptOf(subject) });
   }
 
-  const mistakes = tried.filter(({ origin, upset }) => origin?.rule && (upset !== null || origin.what !== 'staged'));
+  const mistakes = tried.filter(
+    ({ origin, upset }) => origin?.rule && (upset !== null || origin.what === 'broken' || origin.what === 'stopped'),
+  );
   for (const concept of concepts) pick(mistakes.filter((one) => conceptOf(one) === concept));
   picked.sort((a, b) => Number(b.upset !== null) - Number(a.upset !== null));
   pick(tried.filter(({ origin, upset }) => upset === null && origin?.what === 'correct' && origin.students.length > 0));

@@ -3,16 +3,15 @@ import { ruleBreaksOf, activityIn, type RuleBreak, type GameActivity } from '../
 import { isPlayed } from '../../class/protocol.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { judge, readRecord, type JudgeResult } from '../../engine/judge/judge.ts';
-import type { FinishedGame } from '../../class/questions/instructive-moments.ts';
-import type { AgreementFailure } from '../../class/teaching-part.ts';
+import type { Failure } from '../../engine/replay/diagnosis.ts';
 import type { Protocols } from '../../full-protocol.ts';
 
 /** A short summary of a game, for requests that cover all the games of a class. */
 export interface GameSummary {
   readonly ruleBreaks: readonly RuleBreak[];
   readonly activity: GameActivity;
-  /** How the game's agreement failed, if it did. */
-  readonly upset: AgreementFailure['kind'] | null;
+  /** How the game failed, if it did. */
+  readonly upset: Failure['kind'] | null;
 }
 
 export interface JudgedGame {
@@ -33,14 +32,12 @@ export function judgeGame(protocols: Protocols, text: string): JudgedGame {
   const { violations } = judged.verdict;
   const { discussing, splitting } = protocol.teaching;
   const split = judged.verdict.outcome === 'broken' ? 'split' : null;
-  // A host judges only its own games, whose records have every field.
-  const { header, events } = read.record as unknown as Pick<FinishedGame, 'header' | 'events'>;
   return {
     judged,
     summary: {
       ruleBreaks: ruleBreaksOf(protocol.outline, read.record, violations),
       activity: activityIn(protocol, read.record, violations),
-      upset: splitting ? split : (discussing.upsetIn(header, events, judged.verdict)?.kind ?? null),
+      upset: splitting ? split : (discussing.diagnosisOf(read.record, judged.verdict).failure?.kind ?? null),
     },
   };
 }

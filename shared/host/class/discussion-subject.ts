@@ -5,13 +5,12 @@ import type { SubjectToOpen, Subject } from '../../class/model/discussion.ts';
 import { battlesResult } from '../../class/marks/battles-result.ts';
 import type { GameMoment } from '../../class/model/agenda.ts';
 import { debriefMoments, momentsToCome, sittingOfGame } from '../../class/state/debrief.ts';
+import { candidateMomentsIn, type CandidateMoment } from '../../class/questions/candidate-moments.ts';
 import {
   filmAround,
-  candidateMomentsIn,
   FEWEST_MOMENTS,
   pickBestMoments,
   momentQuestions,
-  type CandidateMoment,
   subjectOfMove,
   type MomentQuestion,
   type RankedSubject,
@@ -19,10 +18,10 @@ import {
 import { conceptsToCome, questionAgainst, refutedBefore } from '../../class/questions/follow-up.ts';
 import { sessionsIn } from '../../class/state/games.ts';
 import { memo } from '../../class/collections.ts';
-import type { AgreementFailure } from '../../class/teaching-part.ts';
 import { highlightedIn, type ShortlistEntry } from '../../class/questions/discussion-views.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
+import type { Failure } from '../../engine/replay/diagnosis.ts';
 import { sightsIn } from '../../engine/room/state.ts';
 import { NEWEST_GENERATOR, versionedSeed } from '../../learning/questions/question.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
@@ -31,7 +30,7 @@ import {
   logUnreadable,
   readGame,
   readParts,
-  wrongMovesIn,
+  stoppedMovesIn,
   type ReadGame,
   type ReadingGames,
 } from './finished-games.ts';
@@ -61,7 +60,7 @@ export async function shortlistOf(deps: Deps, state: ClassState): Promise<readon
   return withGames(deps, state, await entriesOf(deps, state));
 }
 
-/** The entry that a debrief would have for this moment. Empty if the game is gone, or has no such move. */
+/** The entry that a debrief would have for this moment. Empty if the game is gone, or has no question about such a move. */
 export async function previewOf(deps: Deps, state: ClassState, moment: GameMoment): Promise<readonly ShortlistEntry[]> {
   const subjects = await subjectsAt(deps, state, [moment]);
   const entries = subjects.map((subject) => ({ ...subject, id: momentId(subject), game: null, asked: null }));
@@ -99,20 +98,21 @@ async function withFootage(deps: Deps, state: ClassState, subject: Subject): Pro
   return { question, origin, film: { before, after: isDebrief ? ['put-right'] : after }, ...(table && { table }) };
 }
 
-/** A moment's question is the same in its preview and in every sitting. A moment whose game or move is gone has none. */
+/** A moment's question is the same in its preview and in every sitting. A moment that is gone, or makes no question, is left out. */
 async function subjectsAt(deps: Deps, state: ClassState, moments: readonly GameMoment[]): Promise<RankedSubject[]> {
   const subjects: RankedSubject[] = [];
   for (const { session, seq, seat } of moments) {
     const sitting = sittingOfGame(state, session);
-    const wrong = sitting === null ? [] : wrongMovesIn(await deps.archive.recall({ meeting: sitting }), sitting);
-    const game = sitting === null ? null : await readGame(deps, state, session, wrong);
+    const stopped = sitting === null ? [] : stoppedMovesIn(await deps.archive.recall({ meeting: sitting }), sitting);
+    const game = sitting === null ? null : await readGame(deps, state, session, stopped);
     if (game === null) continue;
     const { protocol } = game;
     // A move that was stopped comes last, and is more telling than the correction that followed it.
     const move = candidateMomentsIn(protocol, game).findLast((one) => one.seq === seq && one.seat === seat);
     const seedFor = (name: string): string =>
       versionedSeed(protocol, `${state.link} ${session} ${name}`, NEWEST_GENERATOR);
-    if (move !== undefined) subjects.push(subjectOfMove(protocol, move, seedFor));
+    const subject = move && subjectOfMove(protocol, move, seedFor);
+    if (subject) subjects.push(subject);
   }
   return subjects;
 }
@@ -228,18 +228,18 @@ async function candidatesOfMeeting(
   const sessions = sessionsIn(state, { meeting })
     .filter((one) => state.marking.games.has(one))
     .toReversed();
-  const upsets = new Map<string, AgreementFailure['kind'] | null>();
+  const upsets = new Map<string, Failure['kind'] | null>();
   for (const session of sessions) {
     const summary = await deps.verdicts.summary(session).catch(logUnreadable(deps, state, session));
     if (summary !== null) upsets.set(session, summary.upset);
   }
-  const wrong = wrongMovesIn(state, meeting);
+  const stopped = stoppedMovesIn(state, meeting);
   const candidates = new Map<string, readonly CandidateMoment[]>();
-  for (const kinds of [['split', 'alone'], [null]]) {
+  for (const kinds of [['split', 'astray', 'alone'], [null]]) {
     let size = 0;
     for (const session of kinds.flatMap((kind) => sessions.filter((one) => upsets.get(one) === kind))) {
       if (size > MAX_EVENTS) break;
-      const games = await readParts(deps, state, session, wrong);
+      const games = await readParts(deps, state, session, stopped);
       candidates.set(session, candidatesIn(deps, state, protocol, games));
       size += games.reduce((sum, { events }) => sum + events.length, 0);
     }

@@ -2,7 +2,7 @@
 import type { ClassState } from '../../class/model/class.ts';
 import { workIn } from '../../class/model/evidence.ts';
 import { markingProtocolOf, playedIn, type PlayedProtocol } from '../../class/protocol.ts';
-import type { FinishedGame } from '../../class/questions/instructive-moments.ts';
+import type { FinishedGame } from '../../class/questions/candidate-moments.ts';
 import { findClassGame } from '../../class/state/games.ts';
 import type { GameEvent } from '../../engine/game/events.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
@@ -17,15 +17,14 @@ export interface ReadGame extends FinishedGame {
   readonly protocol: PlayedProtocol;
   /** Null outside a campaign. */
   readonly night: number | null;
-  readonly wrong: WrongMoves;
 }
 
-export type WrongMoves = FinishedGame['stopped'];
+export type StoppedMoves = FinishedGame['stopped'];
 
-/** The wrong moves in a sitting's evidence, including those that the referee stopped. `state` must include its shelved work. */
-export function wrongMovesIn({ portfolio }: ClassState, sitting: number): WrongMoves {
+/** The moves that the referee stopped, from a sitting's evidence. `state` must include its shelved work. */
+export function stoppedMovesIn({ portfolio }: ClassState, sitting: number): StoppedMoves {
   return [...workIn(portfolio, { meeting: sitting })].flatMap(([student, { evidence }]) =>
-    evidence.flatMap(({ source }) => (source.kind === 'move' && source.rule !== null ? [{ student, source }] : [])),
+    evidence.flatMap(({ source }) => (source.kind === 'move' && source.stopped ? [{ student, source }] : [])),
   );
 }
 
@@ -61,18 +60,16 @@ export async function readWholeGame(deps: ReadingGames, state: ClassState, sessi
       night: header.mission ?? null,
       students,
       stopped: [],
-      wrong: [],
     };
   } catch (error) {
     return logUnreadable(deps, state, session)(error);
   }
 }
 
-/** A game's instances, or else the game itself, each with its own wrong moves. */
-export function partsOf({ protocols }: ReadingGames, whole: ReadGame, wrong: WrongMoves): readonly ReadGame[] {
+/** A game's instances, or else the game itself, each with its own stopped moves. */
+export function partsOf({ protocols }: ReadingGames, whole: ReadGame, stopped: StoppedMoves): readonly ReadGame[] {
   function withOwn(game: ReadGame): ReadGame {
-    const own = wrong.filter(({ source }) => source.session === game.session);
-    return { ...game, wrong: own, stopped: own.filter(({ source }) => source.stopped) };
+    return { ...game, stopped: stopped.filter(({ source }) => source.session === game.session) };
   }
   const { splitting } = whole.protocol.teaching;
   if (splitting === undefined) return [withOwn(whole)];
@@ -86,10 +83,10 @@ export async function readParts(
   deps: ReadingGames,
   state: ClassState,
   session: string,
-  wrong: WrongMoves = [],
+  stopped: StoppedMoves = [],
 ): Promise<readonly ReadGame[]> {
   const whole = await readWholeGame(deps, state, session);
-  return whole === null ? [] : partsOf(deps, whole, wrong);
+  return whole === null ? [] : partsOf(deps, whole, stopped);
 }
 
 /** `id` names a session, or one of its instances. */
@@ -97,8 +94,8 @@ export async function readGame(
   deps: ReadingGames,
   state: ClassState,
   id: string | undefined,
-  wrong: WrongMoves = [],
+  stopped: StoppedMoves = [],
 ): Promise<ReadGame | null> {
-  const parts = id === undefined ? [] : await readParts(deps, state, splitInstanceId(id).game, wrong);
+  const parts = id === undefined ? [] : await readParts(deps, state, splitInstanceId(id).game, stopped);
   return parts.find(({ session }) => session === id) ?? null;
 }

@@ -16,7 +16,14 @@ import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassDeps } from './deps.ts';
 import { candidatesIn, tryMoments } from './discussion-subject.ts';
-import { logUnreadable, partsOf, readParts, readWholeGame, wrongMovesIn, type WrongMoves } from './finished-games.ts';
+import {
+  logUnreadable,
+  partsOf,
+  readParts,
+  readWholeGame,
+  stoppedMovesIn,
+  type StoppedMoves,
+} from './finished-games.ts';
 import type { GameMarker } from './game-marker.ts';
 import { readDigests, writeDigests, type Digests } from './snapshots.ts';
 
@@ -90,10 +97,10 @@ export class Recaps {
     if (due.length === 0) return games;
     // The moves that the referee stopped are known from the marks.
     await this.#marker.catchUp(({ session }) => due.includes(session));
-    const wrong = wrongMovesIn(await archive.recall({ meeting: sitting }), sitting);
+    const stopped = stoppedMovesIn(await archive.recall({ meeting: sitting }), sitting);
     while (due.length > 0 && !writer.closed) {
       const read = due.splice(0, READ_AT_ONCE).map(async (session) => {
-        const digest = await this.#digestOf(session, wrong).catch(logUnreadable(this.#deps, state, session));
+        const digest = await this.#digestOf(session, stopped).catch(logUnreadable(this.#deps, state, session));
         if (digest !== null) games.set(session, digest);
       });
       await Promise.all(read);
@@ -102,11 +109,11 @@ export class Recaps {
     return new Map([...games].sort(([a], [b]) => sessions.indexOf(a) - sessions.indexOf(b)));
   }
 
-  async #digestOf(session: string, wrong: WrongMoves): Promise<GameDigest | null> {
+  async #digestOf(session: string, stopped: StoppedMoves): Promise<GameDigest | null> {
     const whole = await readWholeGame(this.#deps, this.#log.state, session);
     if (whole === null) return null;
     const played = playedIn(this.#deps.protocols, whole.header);
-    return digestOfGame(played, whole.protocol, whole, partsOf(this.#deps, whole, wrong));
+    return digestOfGame(played, whole.protocol, whole, partsOf(this.#deps, whole, stopped));
   }
 
   async #momentsIn(sitting: number, digests: Digests['games']): Promise<readonly WorthShowing[]> {
@@ -118,10 +125,10 @@ export class Recaps {
     const standings = everyone.map(([student, work]) => [student, standingsOf(deps.protocols, [work])] as const);
     const needed = classNeeds(deps.protocols, Object.fromEntries(standings)).map(({ concept }) => concept);
     const concepts = conceptsToShow(protocol, [...digests.values()], needed);
-    const wrong = wrongMovesIn(state, sitting);
+    const stopped = stoppedMovesIn(state, sitting);
     const candidates = [];
     for (const session of gamesToSearch(protocol, digests, concepts))
-      candidates.push(...candidatesIn(deps, state, protocol, await readParts(deps, state, session, wrong)));
+      candidates.push(...candidatesIn(deps, state, protocol, await readParts(deps, state, session, stopped)));
     return pickWorthShowing(protocol, await tryMoments(deps, protocol, candidates, [], String), concepts);
   }
 }

@@ -1,6 +1,6 @@
 /** Two-phase commit in a class: what each move shows, which moves to discuss, and how a simulated student plays. */
 import { isMistakeIn } from '../../engine/game/outline.ts';
-import { isMistake, type RuleId as AnyRuleId } from '../../engine/game/verdict.ts';
+import type { RuleId as AnyRuleId } from '../../engine/game/verdict.ts';
 import type {
   MoveCsvColumns,
   DiscussionSource,
@@ -11,8 +11,6 @@ import type {
 } from '../../class/teaching-part.ts';
 import { isRain } from '../../engine/game/events.ts';
 import { acceptorsOf } from '../../engine/game/seats.ts';
-import type { Seat } from '../../engine/game/seats.ts';
-import { causesIn } from '../../engine/replay/diagnosis.ts';
 import { indexRecord } from '../../engine/replay/session-index.ts';
 import { seatOfAct, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
 import type { GameHeader } from './header.ts';
@@ -22,8 +20,6 @@ import type { Verdict } from './judge.ts';
 import { isDecision, REPLIES, writableStates } from './letters.ts';
 import { notation } from './notation.ts';
 import { OFFICER, RULES } from './outline.ts';
-import { isProtocolEvent } from './record.ts';
-import { advance, newReferee } from './referee.ts';
 import { isInDoubt } from './rules.ts';
 import type { PlayerView } from './view.ts';
 import { protocol } from './protocol.ts';
@@ -93,32 +89,21 @@ const marking: MoveMarker<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
 const DECIDING: ReadonlySet<AnyRuleId> = new Set(['T1', 'T2', 'T3', 'T9']);
 
 const discussing: DiscussionSource<PlayerCommand, GameEvent, GameHeader, Verdict> = {
-  turnsIn(header, events) {
-    const referee = newReferee(header);
+  turnsIn(_header, events) {
     const broadcasts = new Set<string>();
-    return events.flatMap((event): MoveInGame<PlayerCommand>[] => {
-      const violation = isProtocolEvent(event) ? advance(referee, event) : null;
-      if (!isMove(event)) return [];
+    return events.filter(isMove).map((event): MoveInGame<PlayerCommand> => {
       const move = commandOf(event);
-      const rule = violation?.root === true && isMistake(violation) ? violation.rule : null;
-      // A letter to several seats is one decision.
-      const broadcast =
-        event.type === 'sent' ? [seatOfAct(event), event.letter.kind, event.at, rule].join() : `${event.seq}`;
-      if (broadcasts.has(broadcast)) return [];
+      const broadcast = event.type === 'sent' ? [seatOfAct(event), event.letter.kind, event.at].join() : `${event.seq}`;
+      const isRepeat = broadcasts.has(broadcast);
       broadcasts.add(broadcast);
       // Asking is the most interesting move, because a general in doubt is what the whole protocol is about.
       const interest = move.type === 'send' && move.kind === 'ask' ? 3 : move.type === 'write' ? 1 : 0;
-      return [{ seq: event.seq - 1, seat: seatOfAct(event), move, rule, interest }];
+      return { seq: event.seq - 1, seat: seatOfAct(event), move, interest, isRepeat };
     });
   },
-  upsetIn(header, events, verdict) {
-    if (verdict.outcome !== 'broken') return null;
-    const causes = causesIn(accountOf(verdict, indexRecord(protocol, { header, events }, notation)));
-    return {
-      kind: 'split',
-      causes: causes.map(({ seq, by, rule, world }) => ({ seq, seat: by as Seat, rule: world ? null : rule })),
-    };
-  },
+  // Indexing a record is costly, and a game that broke no rule has nothing to trace.
+  diagnosisOf: (record, verdict) =>
+    accountOf(verdict, verdict.violations.length > 0 ? indexRecord(protocol, record, notation) : null),
   pointsIn: (record, verdict) => accountOf(verdict, indexRecord(protocol, record, notation)).points,
   isMistake: (rule) => isMistakeIn(protocol.outline, rule),
   questionBefore: (header, before, { seat, move, rule }, seed) => {

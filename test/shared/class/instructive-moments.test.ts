@@ -1,13 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Subject } from '#shared/class/model/discussion.ts';
-import {
-  filmAround,
-  candidateMomentsIn,
-  pickBestMoments,
-  momentQuestions,
-  type FinishedGame,
-} from '#shared/class/questions/instructive-moments.ts';
+import { candidateMomentsIn, type FinishedGame } from '#shared/class/questions/candidate-moments.ts';
+import { filmAround, pickBestMoments, momentQuestions } from '#shared/class/questions/instructive-moments.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
@@ -21,7 +16,6 @@ import { questionBeforeMove } from '#shared/protocols/paxos/questions/from-game.
 import type { RuleId } from '#shared/protocols/paxos/rules.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
 import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
-import { conceptOfRule } from '#shared/learning/questions/concepts.ts';
 import { momentId } from '#shared/class/state/discussion.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { headerFor } from '../../support/play.ts';
@@ -118,7 +112,7 @@ test('the game that broke agreement is ranked first for discussion, although ano
     { upset: 'split', erring: 1, origin: { session: 'split', seat: 'P2', rule: 'O3', similar: false } },
     { upset: null, erring: 5, origin: { rule: 'O1' } },
   ]);
-  expect(pick([...games, ALONE], [pick(games)])).toMatchObject({ upset: 'alone', origin: { rule: 'X1' } });
+  expect(pick([...games, ALONE], [pick(games)])).toMatchObject({ upset: 'astray', origin: { rule: 'X1' } });
 });
 
 test('the decisive move is the one that the referee blames, and not the game’s first mistake', () => {
@@ -177,18 +171,6 @@ describe('a game in which only one army has its order', () => {
   });
 });
 
-test('an army that attacked alone on an unproven announcement puts the blame on whoever announced it', () => {
-  const letter = { id: 'news', from: 'P1', to: 'A2', kind: 'announce', value: '06:00' };
-  const { header, events, verdict } = gameOf('news', [
-    ...OPENING,
-    { type: 'sent', letter },
-    { type: 'delivered', letter: 'news', copy: 1 },
-    { type: 'ordered', army: 2, by: 'A2', value: '06:00' },
-  ]);
-  const upset = paxos.teaching.discussing.upsetIn(header, events, verdict);
-  expect(upset).toMatchObject({ kind: 'alone', causes: [{ seat: 'P1', rule: 'O8' }] });
-});
-
 test('when many rooms made the same mistake, the discussion list still includes other mistakes', () => {
   const list = listOf([...['a', 'b', 'c', 'd', 'e', 'f', 'g'].map(split), hasty('hasty'), ALONE]);
   expect(list.map(({ origin }) => origin?.rule)).toEqual(['O3', 'O3', 'O3', 'O3', 'X1', 'O1']);
@@ -203,19 +185,15 @@ test.each(EXAMPLES)(
   'the example game %s yields three to six distinct moments to discuss, starting with any that broke agreement',
   (name) => {
     const game = example(name);
-    const { header, events, verdict } = game;
+    const { header, verdict } = game;
     const { discussing } = protocolIn(PROTOCOLS, header).teaching;
     const list = listOf([game]);
     expect(list.length).toBeGreaterThanOrEqual(3);
     expect(list.length).toBeLessThanOrEqual(6);
     expect(new Set(list.map(momentId)).size).toBe(list.length);
     expect(list[0].upset === 'split').toBe(verdict.outcome === 'broken');
-    const blamed = discussing.upsetIn(header, events, verdict)?.causes.flatMap(({ rule }) => rule ?? []) ?? [];
-    const [{ origin }] = list;
-    expect(
-      blamed.length === 0 ||
-        blamed.map((rule) => conceptOfRule(PROTOCOLS, rule)).includes(conceptOfRule(PROTOCOLS, origin?.rule ?? 'D3')),
-    ).toBe(true);
+    const causes = discussing.diagnosisOf(game, verdict).failure?.causes.filter(({ world }) => !world) ?? [];
+    if (causes.length > 0) expect(causes.map(({ seq }) => seq - 1)).toContain(list[0].origin.seq);
 
     const points = discussing.pointsIn(game, verdict);
     for (const moment of list.flatMap((one) => one.origin ?? [])) {
@@ -239,9 +217,9 @@ test('a broken rule ranks above a flawless game, and its question offers the stu
   expect(question.position.letters.map(({ kind }) => kind)).toEqual(['prepare', 'promise', 'prepare', 'promise']);
 });
 
-test('an army that attacked alone comes before a flawless game', () => {
+test('an army that attacked on a guess comes before a flawless game', () => {
   const { origin, question } = pick([FLAWLESS, ALONE]);
-  expect(origin).toMatchObject({ session: 'alone', seat: 'A1', what: 'alone', rule: 'X1' });
+  expect(origin).toMatchObject({ session: 'alone', seat: 'A1', what: 'broken', rule: 'X1' });
   expect(question).toMatchObject({ prompt: { form: 'is-chosen' }, key: 'unknown' });
 });
 
@@ -287,7 +265,7 @@ test('no game moment is picked twice, and generated questions are used once the 
   const subjects: Subject[] = [];
   while (subjects.length < 16) subjects.push(pick([FLAWLESS, OWN_VALUE, ALONE], subjects));
   const moments = subjects.flatMap(({ origin }) => (origin === null ? [] : `${origin.session} ${origin.seq}`));
-  expect(subjects.slice(0, 3).map(({ origin }) => origin?.what)).toEqual(['alone', 'broken', 'correct']);
+  expect(subjects.slice(0, 3).map(({ origin }) => origin?.what)).toEqual(['broken', 'broken', 'correct']);
   expect(new Set(moments).size).toBe(moments.length);
   expect(subjects.at(-1)?.origin).toBeNull();
 });

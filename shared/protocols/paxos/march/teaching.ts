@@ -49,9 +49,11 @@ const discussing: typeof paxos.discussing = {
       .turnsIn(header, events)
       .filter(({ seq, move }) => seq >= vanguards && !followsFromClaim(move));
   },
-  // Armies obey an announcement automatically, so none chooses to attack alone.
-  upsetIn: (header, events, verdict) =>
-    verdict.outcome === 'broken' ? paxos.discussing.upsetIn(header, events, verdict) : null,
+  diagnosisOf(record, verdict) {
+    const diagnosis = paxos.discussing.diagnosisOf(record, verdict);
+    // Armies obey an announcement automatically, so none chooses to attack alone.
+    return verdict.outcome === 'broken' ? diagnosis : { ...diagnosis, failure: null };
+  },
 };
 
 const playing: StudentSimulator<MarchView, MarchMove> = {

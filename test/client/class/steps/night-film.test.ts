@@ -6,12 +6,8 @@ import { namedCast } from '#client/ui/words/named-cast.ts';
 import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
 import { openSession } from '#client/replay/viewer/open-session.ts';
 import { summaryExcerpt } from '#client/class/steps/discuss/shots.ts';
-import {
-  filmAround,
-  candidateMomentsIn,
-  pickBestMoments,
-  momentQuestions,
-} from '#shared/class/questions/instructive-moments.ts';
+import { candidateMomentsIn } from '#shared/class/questions/candidate-moments.ts';
+import { filmAround, pickBestMoments, momentQuestions } from '#shared/class/questions/instructive-moments.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { trailsOf } from '#shared/engine/replay/letter-trails.ts';
 import { headerFor } from '../../../support/play.ts';
