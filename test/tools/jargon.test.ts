@@ -18,7 +18,7 @@ const hasJargon = (text: string): boolean => RULE_ID.test(text) || JARGON.test(t
 
 /** The messages that may have jargon, by where they are shown. */
 const ELSEWHERE = {
-  dashboard: ['board_slips', 'marks_safe', 'marks_stopped', 'marks_broke', 'marks_objected', 'marks_sent_anyway'],
+  dashboard: ['board_slips', 'marks_slow', 'marks_stopped', 'marks_broke', 'marks_objected', 'marks_sent_anyway'],
   editor: ['lesson_fault_goal_needs_saboteur', 'lesson_cites', 'own_step_claim'],
   replay: ['rule_label', 'diagram_mark_violation'],
   lab: ['raft_replay_broken'],

@@ -28,7 +28,7 @@
   const picture = $derived(held && presenterOf(protocols, concept)?.pictureOfMove?.(source, held));
   const open = $derived(replays(session));
   const made = $derived(
-    rule !== null && !isMistakeIn(outline, rule) ? m.marks_safe : warned ? m.marks_sent_anyway : m.marks_broke,
+    rule !== null && !isMistakeIn(outline, rule) ? m.marks_slow : warned ? m.marks_sent_anyway : m.marks_broke,
   );
   /** Earlier releases stored no position, and did not note whether a move was sent after the objection. */
   const fate = $derived(stopped ? (held ? m.marks_stopped : m.marks_objected) : made);

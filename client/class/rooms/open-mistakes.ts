@@ -22,7 +22,10 @@ export interface RunningMistake {
 export interface ListedMistake extends RunningMistake {
   /** It was made in a game that has ended. */
   readonly isEarlier: boolean;
+  /** It was a cause of broken agreement, which is known once its game has ended. */
   readonly isHarmful: boolean;
+  /** The move was safe, and only hindered progress. */
+  readonly isSlow: boolean;
 }
 
 /** How things have gone since an instructor's hint. `warned`: the referee has objected to a move again. */
@@ -46,12 +49,10 @@ export function listedMistakeOf(student: StudentOfClass, running: RunningSeat | 
     ) !== true;
   const dealtUntil = dealtUntilIn(student, running);
   const latest = running && mistakesAt(running).findLast((one) => one.seq > dealtUntil && isOpen(one, one.seq));
-  if (latest) {
-    const isHarmful = running.summary.outcome?.kind === 'broken';
-    return { rule: latest.rule, concept: latest.concept, isEarlier: false, isHarmful };
-  }
+  if (latest) return { rule: latest.rule, concept: latest.concept, isEarlier: false, isHarmful: false, isSlow: false };
   if (mistake === undefined || !isOpen(mistake, 0)) return null;
-  return { rule: mistake.rule, concept: mistake.concept, isEarlier: true, isHarmful: mistake.harmful === true };
+  const { rule, concept, harmful = false, slow = false } = mistake;
+  return { rule, concept, isEarlier: true, isHarmful: harmful, isSlow: slow };
 }
 
 /** Null without a hint in this game, and once somebody has dealt with the student after it. */

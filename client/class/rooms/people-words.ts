@@ -26,6 +26,7 @@ export const NEED_WORDS: Readonly<Record<HelpNeed, () => string>> = {
   idle: m.people_need_idle,
   offline: m.people_need_offline,
   mistaken: m.people_need_mistaken,
+  slow: m.people_need_slow,
   weak: m.people_need_weak,
   hinted: m.people_need_hinted,
 };

@@ -221,7 +221,7 @@ function wrongMoveOf(
 }
 
 /** `hinted`: the student is listed only to show how a hint has worked. */
-export type HelpNeed = 'hand' | 'stuck' | 'idle' | 'offline' | 'mistaken' | 'weak' | 'hinted';
+export type HelpNeed = 'hand' | 'stuck' | 'idle' | 'offline' | 'mistaken' | 'slow' | 'weak' | 'hinted';
 
 /** Null for a student who needs no help. */
 export function helpNeedOf(one: PersonInRoom): HelpNeed | null {
@@ -249,7 +249,7 @@ export function helpNeedOf(one: PersonInRoom): HelpNeed | null {
 /** A failed exit ticket is more recent than any game, and says more than one mistake in it. */
 function standingNeedOf({ mistake, struggle, isDealtWith, sinceHint }: PersonInRoom): HelpNeed | null {
   const isWeak = struggle !== null && !isDealtWith;
-  if (mistake !== null && !(isWeak && struggle.failedTicket !== undefined)) return 'mistaken';
+  if (mistake !== null && !(isWeak && struggle.failedTicket !== undefined)) return mistake.isSlow ? 'slow' : 'mistaken';
   if (isWeak) return 'weak';
   return sinceHint === null ? null : 'hinted';
 }

@@ -3,7 +3,6 @@ import { untrack } from 'svelte';
 import type { WholeTable } from '#shared/class/model/discussion.ts';
 import { isWaitingItsTurn, progressAt } from '#shared/engine/diagram/messenger-progress.ts';
 import type { Letter } from '#shared/engine/game/message-log.ts';
-import type { BaseHeader } from '#shared/engine/game/header.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { gameTimesOf, isRoomGoalMet } from '#shared/learning/lessons/goals.ts';
 import type { Goal } from '#shared/learning/lessons/lesson.ts';
@@ -22,6 +21,7 @@ import { instructorReviewOf, type InstructorReview } from './review.ts';
 import type { RoomModel } from '../../game/model/room-model.svelte.ts';
 import type { WatchedGame } from '#shared/engine/diagram/watched-game.ts';
 import {
+  recordSoFar,
   roomSummaryOf,
   updateSummary,
   newSummaryFold,
@@ -163,8 +163,7 @@ export class RoomCardModel {
     if (watched !== this.#watched)
       this.#trace = newSummaryFold({ ...view.settings, protocol: protocolIdOf(view.game?.header ?? view) });
     this.#watched = watched;
-    if (watched !== null)
-      updateSummary(protocolIn(this.#protocols, this.#trace.settings).dashboard.rooms, this.#trace, watched);
+    if (watched !== null) updateSummary(protocolIn(this.#protocols, this.#trace.settings), this.#trace, watched);
     this.now = this.model.now();
     const { nextAt } = this.model;
     this.nextIn = nextAt === null ? null : Math.max(0, Math.ceil((nextAt - at) / 1000));
@@ -202,9 +201,7 @@ export class RoomCardModel {
     if (source === null || watched === null) return;
     const protocol = protocolIn(this.#protocols, this.#trace.settings);
     const goals = lastPlayedLesson(protocol.lessons, view)?.goals ?? [];
-    // A watcher's header leaves out the scene.
-    const header = { scene: this.#trace.settings.scene, ...(watched.setting as BaseHeader) };
-    const record = { header, events: watched.seen.map(({ event }) => event) };
+    const record = recordSoFar(this.#trace, watched);
     if (verdict !== null) {
       this.review = instructorReviewOf(protocol, record, verdict, goals);
       this.isGoalMet = this.review.isGoalMet;
@@ -222,7 +219,7 @@ export class RoomCardModel {
 function slipsIn({ account, isPlain }: InstructorReview, live: readonly SeatMistake[]): readonly SeatMistake[] {
   return (isPlain ? [] : account.mistakes).map(({ rule, by, seq }) => {
     const seat = by as Seat;
-    const move = live.find((one) => one.rule === rule && one.seat === seat)?.move;
+    const move = live.find((one) => one.seq === seq)?.move;
     return { rule, seq, seat: seatingAt(account, { seat, seq })?.player === null ? null : seat, move };
   });
 }

@@ -2,19 +2,18 @@
 import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
 import { isWaitingItsTurn } from '#shared/engine/diagram/messenger-progress.ts';
 import type { WatchedGame } from '#shared/engine/diagram/watched-game.ts';
+import type { BaseHeader } from '#shared/engine/game/header.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { protocolField, type Named } from '#shared/engine/game/protocol-id.ts';
 import type { RuleId } from '#shared/engine/game/verdict.ts';
 import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
+import type { MoveWarning } from '../../game/seat/desk-props.ts';
+import { replayPartOf } from '../../replay/viewer/replay-part.ts';
 import type { WrongMove } from '../../ui/words/wrong-move.ts';
-import {
-  type GameReader,
-  type GameSnapshot,
-  type GameStatus,
-  type SeatTask,
-  type RoomCardsPart,
-} from '../model/protocol-parts.ts';
+import type { DashboardProtocol } from '../model/class-protocols.ts';
+import type { GameReader, GameSnapshot, GameStatus, SeatTask } from '../model/protocol-parts.ts';
 import type { Decision } from '#shared/class/marks/open-mistake.ts';
 import { personSeated } from '#shared/engine/game/events.ts';
 
@@ -27,7 +26,6 @@ export type RoomPhase = 'lobby' | 'playing' | 'paused' | 'over';
 export interface SeatMistake {
   readonly rule: RuleId;
   readonly seat: Seat | null;
-  /** Its latest event. */
   readonly seq: number;
   /** The move with its numbers. Missing if the player's own letters didn't show that it was wrong. */
   readonly move?: WrongMove | undefined;
@@ -65,6 +63,8 @@ export interface SummaryFold {
   /** Game time of the last act of any seat, and of each. */
   lastAct: number;
   readonly acts: Map<Seat, number>;
+  /** By seq, the events at which a rule was broken since the players sat down. `seat` is null for a bot. */
+  readonly faults: Map<number, { readonly seat: Seat | null; readonly warnings: readonly MoveWarning[] }>;
   slips: readonly SeatMistake[];
   decisions: readonly SeatDecision[];
   /** The person who last played each seat. */
@@ -84,6 +84,7 @@ export function newSummaryFold(settings: Partial<RoomSettings> = {}): SummaryFol
     read: 0,
     lastAct: 0,
     acts: new Map(),
+    faults: new Map(),
     slips: [],
     decisions: [],
     players: new Map(),
@@ -96,13 +97,13 @@ export function newSummaryFold(settings: Partial<RoomSettings> = {}): SummaryFol
 }
 
 /** Adds the watched game's new events to the trace. */
-export function updateSummary(rooms: RoomCardsPart, trace: SummaryFold, game: WatchedGame): void {
-  trace.reader ??= rooms.newReader(game, trace.settings);
+export function updateSummary(protocol: DashboardProtocol, trace: SummaryFold, game: WatchedGame): void {
+  trace.reader ??= protocol.dashboard.rooms.newReader(game, trace.settings);
+  let hasNewFault = false;
   for (const seen of game.seen.slice(trace.read)) {
     const { event, broken } = seen;
     const by = actingSeatOf(event);
-    const [rule] = broken;
-    const warnings = by === null || rule === undefined ? [] : trace.reader.warningsOn(seen, by);
+    const warnings = by === null || broken.length === 0 ? [] : trace.reader.warningsOn(seen, by);
     const decision = by === null || trace.bots.has(by) ? null : trace.reader.decisionOn(seen, by);
     trace.reader.follow(seen);
     if (event.type === 'seated') {
@@ -116,10 +117,27 @@ export function updateSummary(rooms: RoomCardsPart, trace: SummaryFold, game: Wa
     if (decision !== null) trace.decisions = [...trace.decisions, { ...decision, seat: by, seq }];
     trace.lastAct = event.at;
     trace.acts.set(by, event.at);
-    if (rule === undefined) continue;
-    slip(trace, { rule, seq, seat: trace.bots.has(by) ? null : by, move: warnings.find((one) => one.rule === rule) });
+    if (broken.length === 0) continue;
+    trace.faults.set(seq, { seat: trace.bots.has(by) ? null : by, warnings });
+    hasNewFault = true;
   }
   trace.read = game.seen.length;
+  if (hasNewFault) trace.slips = mistakesSoFar(protocol, trace, game);
+}
+
+/** The game as far as it has been watched. A watcher's header leaves out the scene. */
+export function recordSoFar({ settings }: SummaryFold, { setting, seen }: WatchedGame): SessionRecord {
+  const header = { scene: settings.scene, ...(setting as BaseHeader) };
+  return { header, events: seen.map(({ event }) => event) };
+}
+
+/** The diagnosis says which broken rules make one mistake. That takes judging the game, but not indexing it. */
+function mistakesSoFar(protocol: DashboardProtocol, trace: SummaryFold, game: WatchedGame): readonly SeatMistake[] {
+  const { mistakes } = replayPartOf(protocol).account(protocol.judge(recordSoFar(trace, game)), null);
+  return mistakes.flatMap(({ rule, seq }) => {
+    const fault = trace.faults.get(seq);
+    return fault ? { rule, seq, seat: fault.seat, move: fault.warnings.find((one) => one.rule === rule) } : [];
+  });
 }
 
 /** Resets the trace when the players sit down, because they aren't responsible for a prologue's moves or duration. */
@@ -127,6 +145,7 @@ function begin(trace: SummaryFold, at: number): void {
   if (trace.seatedAt !== null) return;
   trace.seatedAt = at;
   trace.lastAct = at;
+  trace.faults.clear();
   trace.slips = [];
   trace.decisions = [];
 }
@@ -136,13 +155,6 @@ function seatPlayer(trace: SummaryFold, seat: Seat, player: string | null): void
   if (player === null || trace.players.get(seat) === player) return;
   trace.players.set(seat, player);
   trace.decisions = trace.decisions.filter((one) => one.seat !== seat);
-}
-
-/** Records a mistake. A repeat replaces the earlier entry, because only a finished game's account can count mistakes. */
-function slip(trace: SummaryFold, made: SeatMistake): void {
-  const earlier = trace.slips.find(({ rule, seat }) => rule === made.rule && seat === made.seat);
-  // Of a letter to several seats, only the first copy is described as a move.
-  trace.slips = [...trace.slips.filter((one) => one !== earlier), { ...made, move: made.move ?? earlier?.move }];
 }
 
 /** `watched` is null if no game has begun, or none of its data has arrived yet. */

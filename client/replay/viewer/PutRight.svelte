@@ -1,41 +1,50 @@
 <script lang="ts">
   import type { Focus } from '#shared/engine/diagram/picture-labels.ts';
+  import { faultsIn, wrongMoveAt } from '#shared/engine/replay/diagnosis.ts';
   import { m } from '#messages';
   import OverviewDiagram from '../../ui/diagram/OverviewDiagram.svelte';
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
+  import { sentences } from '../../ui/words/text.ts';
   import type { ReplayedGame } from './game.svelte.ts';
   import { sideLineQuestion } from './questions.ts';
 
-  /** A game as it was played, beside the same game with a mistake corrected. It names nobody, and fills its container. */
+  /** A game as it was played, beside its corrected game if the move in focus was wrong. It names nobody, and fills its container. */
   interface Props {
     game: ReplayedGame;
     focus: Focus;
-    /** False if the record has nothing to correct at that move, and the game then stands alone. */
-    isMistake: boolean;
+    /** False for a move that the referee stopped, which leaves nothing to correct. */
+    isInRecord: boolean;
     /** What happened in the game as played. */
     words: string;
   }
-  let { game, focus, isMistake, words }: Props = $props();
+  let { game, focus, isInRecord, words }: Props = $props();
 
   provideCast(() => game.setting);
   const cast = useCast();
-  const correction = $derived(isMistake ? game.correctionOf(focus.seq) : null);
+  const correction = $derived(isInRecord ? game.correctionOf(focus.seq) : null);
   const corrected = $derived(correction && game.along(correction));
 
-  const isBroken = (one: ReplayedGame): boolean => one.summary(cast)?.upset === 'broken';
-
-  /** A broken game may have been stopped early, so its correction's own ending would say little. */
-  const resultOf = (one: ReplayedGame): string =>
-    isBroken(game) && !isBroken(one) ? m.replay_holds() : one.result(cast);
+  /** Says what else had to be corrected, so that the class doesn't credit this move with the whole difference. */
+  const othersWords = $derived.by(() => {
+    const { account } = game;
+    if (account === null) return '';
+    const own = wrongMoveAt(account, focus.seq);
+    const others = faultsIn(account).filter((one) => one !== own && correction?.corrects?.includes(one.seq));
+    const count = others.filter(({ world }) => !world).length;
+    return sentences([
+      count > 0 && m.replay_put_right_others({ count }),
+      others.length > count && m.replay_put_right_dry(),
+    ]);
+  });
 </script>
 
-{#snippet side(heading: string, shown: ReplayedGame, about: string)}
+{#snippet side(heading: string, shown: ReplayedGame, about: string, shownFocus: Focus | undefined)}
   {const { session } = $derived(shown)}
   <section>
     <header class="breaks">
       <h2>
         {heading}
-        <span class={{ 'fault-text': isBroken(shown) }}>{resultOf(shown)}</span>
+        <span class={{ 'fault-text': shown.summary(cast)?.upset === 'broken' }}>{shown.result(cast)}</span>
       </h2>
       <p class="muted">{about}</p>
     </header>
@@ -47,7 +56,7 @@
           seq={shown.head.last}
           moment={index.drawing.at}
           veiled
-          {focus}
+          focus={shownFocus}
           isSparse
           onpick={() => undefined}
         />
@@ -57,8 +66,13 @@
 {/snippet}
 
 <div class="sides">
-  {@render side(m.replay_as_played(), game, words)}
-  {#if corrected?.side}{@render side(m.replay_put_right(), corrected, sideLineQuestion(corrected.side, cast))}{/if}
+  {@render side(m.replay_as_played(), game, words, focus)}
+  {#if corrected?.side}
+    <!-- An earlier correction renumbers the events, so the move in focus can't be found by its seq. -->
+    {const isSameMove = $derived(corrected.side.line.from >= focus.seq - 1)}
+    {const about = $derived(sentences([sideLineQuestion(corrected.side, cast), othersWords]))}
+    {@render side(m.replay_put_right(), corrected, about, isSameMove ? focus : undefined)}
+  {/if}
 </div>
 
 <style>

@@ -54,10 +54,10 @@ export function moverWords({ students }: Origin, view: DashboardView): string {
 
 /** What happened in the game. It gives the answer away. */
 export function originWords({ what, rule, similar }: Pick<Origin, 'what' | 'rule' | 'similar'>): string {
-  if (what === 'alone' && !similar) return m.discuss_what_alone();
-  if (rule === null) return m.discuss_what_correct();
+  if (rule === null) return what === 'alone' ? m.discuss_what_alone() : m.discuss_what_correct();
   const facts = { rule: ruleWords(rule) };
   if (similar) return m.discuss_what_similar(facts);
+  if (what === 'slow') return m.discuss_what_slow(facts);
   if (what === 'stopped') return m.discuss_what_stopped(facts);
   return what === 'staged' ? m.discuss_what_staged(facts) : m.discuss_what_broken(facts);
 }

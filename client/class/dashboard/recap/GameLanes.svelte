@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RuleMark } from '#shared/class/recap/game-digest.ts';
   import { splitInstanceId } from '#shared/engine/judge/instances.ts';
-  import type { RecapMoment } from '#shared/wire/recap-view.ts';
+  import type { RecapGame, RecapMoment } from '#shared/wire/recap-view.ts';
   import { m } from '#messages';
   import { ruleWords } from '#client/ui/words/by-id.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
@@ -28,7 +28,8 @@
 
   const { recap } = $derived(shown);
   const current = $derived(column.bars.find(({ game }) => game === shown.game));
-  const counts = $derived(hasStrip && !hidden.outcomes ? marksOverTime(column, shown.marksOf, STRETCHES) : []);
+  const mistakesOf = (game: RecapGame): readonly RuleMark[] => shown.mistakesAmong(shown.marksOf(game));
+  const counts = $derived(hasStrip && !hidden.outcomes ? marksOverTime(column, mistakesOf, STRETCHES) : []);
   const most = $derived(Math.max(1, ...counts));
 
   const percent = (share: number): string => `${100 * Math.min(1, Math.max(0, share))}%`;
@@ -59,7 +60,8 @@
   function barWords(lane: Lane, bar: Bar): string {
     const name = gameWords(recap, bar.game);
     if (hidden.outcomes) return name;
-    return m.recap_bar({ name, result: resultWords(bar.game.result), count: marksIn(lane, bar).length });
+    const count = shown.mistakesAmong(marksIn(lane, bar)).length;
+    return m.recap_bar({ name, result: resultWords(bar.game.result), count });
   }
 
   /** A pointer goes to the nearest mark or to its own time, and a key to the game's gravest mark. */
@@ -103,7 +105,7 @@
         >
           {#each marksIn(lane, bar) as mark (mark)}
             <span style:left={within(bar, mark.at)} title={ruleWords(mark.rule, 'done')}>
-              <LaneMark kind={mark.kind} />
+              <LaneMark kind={shown.kindOf(mark)} />
             </span>
           {/each}
           {#each momentsIn(lane, bar) as moment (moment)}

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { RuleMark } from '#shared/class/recap/game-digest.ts';
+  import type { MarkKind } from './recap-state.svelte.ts';
 
   /** A mark on a bar. A bar is light in both themes, so these colours are fixed. */
-  let { kind }: { kind: RuleMark['kind'] | 'right' | 'hint' | 'moment' } = $props();
+  let { kind }: { kind: MarkKind | 'right' | 'hint' | 'moment' } = $props();
 </script>
 
 <svg class={kind} viewBox="-10 -10 20 20" aria-hidden="true">
@@ -10,6 +10,8 @@
     <circle r="8.5" />
   {:else if kind === 'right'}
     <path d="M-4 0L-1 3.5L4.5 -3.5" />
+  {:else if kind === 'slow'}
+    <path d="M-3.5 -5H3.5L-3.5 5H3.5Z" />
   {:else if kind === 'hint'}
     <path d="M-5 -5H5V2H0L-3 6V2H-5Z" />
   {:else}
@@ -31,6 +33,7 @@
     fill: #fdf9f0;
     stroke-width: 1.5;
   }
+  .slow,
   .hint {
     fill: #fdf9f0;
     stroke: #17213a;

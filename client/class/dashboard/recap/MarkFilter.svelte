@@ -12,7 +12,7 @@
 
   const { games, names } = $derived(shown.recap);
   const marks = $derived(games.flatMap((game) => game.marks));
-  const byStudent = $derived(grouped(marks, ({ student }) => [student]));
+  const byStudent = $derived(grouped(shown.mistakesAmong(marks), ({ student }) => [student]));
   const byConcept = $derived(grouped(marks, (mark) => [shown.conceptOf(mark)]));
   const students = $derived(
     Object.entries(names)
@@ -40,7 +40,8 @@
   {/if}
   <select class="select" aria-label={m.recap_concept()} bind:value={shown.concept} onchange={showFirst}>
     <option value={null}>{m.recap_all_concepts()}</option>
-    {#each byConcept as [concept, { length: count }] (concept)}
+    {#each byConcept as [concept, some] (concept)}
+      {const count = $derived(shown.mistakesAmong(some).length)}
       <option value={concept}>{m.recap_with_count({ name: conceptWords(concept), count })}</option>
     {/each}
   </select>

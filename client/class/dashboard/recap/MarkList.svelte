@@ -1,16 +1,16 @@
 <script lang="ts">
   import { m } from '#messages';
   import { useCast } from '#client/ui/parts/cast.ts';
-  import { conceptWords, ruleWords } from '#client/ui/words/by-id.ts';
+  import { conceptWords } from '#client/ui/words/by-id.ts';
   import { timeWords } from '#client/ui/words/dates.ts';
   import { listed, sentences } from '#client/ui/words/text.ts';
   import MomentRow from './MomentRow.svelte';
   import { targetOfMark, type RecapTarget } from './target.ts';
   import type { RecapState } from './recap-state.svelte.ts';
-  import { gameWords } from './words.ts';
+  import { gameWords, markWords } from './words.ts';
   import type { WrongMoveWords } from './wrong-moves.svelte.ts';
 
-  /** The mistakes that the filter lets through, in the order of their games. */
+  /** The mistakes and slow moves that the filter lets through, in the order of their games. */
   interface Props {
     shown: RecapState;
     wordsOf: WrongMoveWords;
@@ -22,11 +22,14 @@
   const cast = useCast();
   const { recap, student, concept, hints } = $derived(shown);
   const found = $derived(recap.games.flatMap((game) => shown.marksOf(game).map((mark) => ({ game, mark }))));
+  const count = $derived(shown.mistakesAmong(found.map(({ mark }) => mark)).length);
   const subject = $derived([shown.nameOf(student), concept && conceptWords(concept)].filter(Boolean).join(' · '));
 </script>
 
 <section class="card" aria-labelledby={uid}>
-  <h3 class="heading-3 breaks" id={uid} aria-live="polite">{m.recap_mistakes_of({ subject, count: found.length })}</h3>
+  <h3 class="heading-3 breaks" id={uid} aria-live="polite">
+    {m.recap_mistakes_of({ subject, count, slow: found.length - count })}
+  </h3>
   <ol>
     {#each found as { game, mark } (mark)}
       {const target = $derived(targetOfMark(game, mark))}
@@ -35,12 +38,7 @@
         title={student === null ? who : conceptWords(shown.conceptOf(mark))}
         words={sentences([
           student !== null && wordsOf({ ...mark, session: target.session }),
-          m.dawn_sentence({
-            words: m.recap_mistake({
-              kind: mark.kind === 'made' && shown.isSafe(mark) ? 'safe' : mark.kind,
-              rule: ruleWords(mark.rule),
-            }),
-          }),
+          m.dawn_sentence({ words: markWords(shown.kindOf(mark), mark.rule, game.result) }),
         ])}
         where={gameWords(recap, game, target.session)}
         isCurrent={shown.target?.session === target.session && shown.target.seq === target.seq}

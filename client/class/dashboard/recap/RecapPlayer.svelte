@@ -1,5 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { candidateMomentsIn } from '#shared/class/questions/candidate-moments.ts';
+  import { hasQuestion } from '#shared/class/questions/instructive-moments.ts';
   import type { GameEvent } from '#shared/engine/game/events.ts';
   import type { GameHeader } from '#shared/engine/game/header.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
@@ -51,15 +53,28 @@
   const protocol = protocolIn(protocols, header);
   const { teaching } =
     protocols.find(({ outline }) => isInstance && outline.campaignOf === protocol.outline.id) ?? protocol;
-  const turns = teaching.discussing.turnsIn(header, events);
+  const candidates = $derived.by(() => {
+    const { verdict } = game;
+    const played = { session: header.id, room: '', header, events, students: new Map(), stopped: [] };
+    return verdict === null ? [] : candidateMomentsIn({ teaching }, { ...played, verdict });
+  });
 
   const stopped = $derived(head.seq === target.seq && !hidden.outcomes ? target.stopped : undefined);
-  /** The move on screen, if a class can be asked about it. */
-  const moment = $derived.by(() => {
+  const turn = $derived.by(() => {
     const { first = 0, last = 0 } = position.line ?? {};
-    if (stopped && !teaching.discussing.isMistake(stopped.rule)) return undefined;
-    const turn = stopped ? { ...stopped, seq: head.seq } : turns.find(({ seq }) => seq + 1 >= first && seq < last);
-    return turn && { session: header.id, seq: turn.seq, seat: turn.seat };
+    return candidates.find(({ seq }) => seq + 1 >= first && seq < last);
+  });
+  /** The move on screen. */
+  const moment = $derived.by(() => {
+    const move = stopped ? { ...stopped, seq: head.seq } : turn;
+    return move && { session: header.id, seq: move.seq, seat: move.seat };
+  });
+  /** Finding a move's question replays the game, so it waits until the playhead stops. */
+  const canInclude = $derived.by(() => {
+    if (head.playing) return false;
+    return stopped
+      ? teaching.discussing.isMistake(stopped.rule)
+      : turn !== undefined && hasQuestion({ ...protocol, teaching }, turn);
   });
 
   /** A mistake, or a move that the reader has picked from a list, stands out from the other letters. */
@@ -130,7 +145,7 @@
     />
   {/snippet}
   {#if debrief.isOffered}
-    <div class="include" style:visibility={moment && !head.playing ? null : 'hidden'}>
+    <div class="include" style:visibility={canInclude ? null : 'hidden'}>
       <IncludeBox {debrief} moment={moment ?? { session: header.id, seq: 0, seat: 'A1' }} name={m.recap_this_move()} />
     </div>
   {/if}

@@ -10,6 +10,7 @@
   const { games, moments } = $derived(shown.recap);
   const marks = $derived(games.flatMap((game) => game.marks));
   const results = $derived(['agreed', 'broken', 'failed'].filter((one) => games.some(({ result }) => result === one)));
+  const kinds = $derived(new Set(marks.map((mark) => shown.kindOf(mark))));
   const stopped = $derived(marks.filter(({ kind }) => kind === 'stopped').length);
 </script>
 
@@ -17,9 +18,14 @@
   {#each results as result (result)}
     <span><i class="recap-result {result}"></i>{m.recap_key_result({ result })}</span>
   {/each}
-  {#if marks.length > stopped}
+  {#if kinds.has('made') || kinds.has('decisive')}
     <span>
       <i class="recap-result"><LaneMark kind="made" /></i>{m.recap_key_made()}
+    </span>
+  {/if}
+  {#if kinds.has('slow')}
+    <span>
+      <i class="recap-result"><LaneMark kind="slow" /></i>{m.recap_key_slow()}
     </span>
   {/if}
   {#if moments.length > 0 && !shown.isFiltered}

@@ -4,7 +4,7 @@
   import type { RecapMoment } from '#shared/wire/recap-view.ts';
   import { m } from '#messages';
   import { useCast } from '#client/ui/parts/cast.ts';
-  import { conceptWords, ruleWords } from '#client/ui/words/by-id.ts';
+  import { conceptWords } from '#client/ui/words/by-id.ts';
   import { listed } from '#client/ui/words/text.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
@@ -15,7 +15,7 @@
   import MomentRow from './MomentRow.svelte';
   import { gameAt, targetOfMoment, type RecapTarget } from './target.ts';
   import type { RecapState } from './recap-state.svelte.ts';
-  import { gameWords } from './words.ts';
+  import { gameWords, markWords } from './words.ts';
 
   /** The moments that are most worth showing, and any others that the instructor has included in the debrief. */
   interface Props extends DashboardProps {
@@ -43,10 +43,10 @@
     return origin.rule === null ? m.recap_done_well({ name }) : m.recap_erring({ name, count: erring });
   }
 
-  function wordsOf({ origin: { rule, what }, upset }: RecapMoment): string {
+  function wordsOf({ origin: { session, rule, what }, upset }: RecapMoment): string {
     if (hidden.outcomes || rule === null) return '';
     const kind = what === 'stopped' ? what : upset === null ? 'made' : 'decisive';
-    return m.recap_mistake({ kind, rule: ruleWords(rule) });
+    return markWords(kind, rule, gameAt(recap, session)?.result);
   }
 
   function whereOf({ session, seat }: GameMoment, students?: readonly string[]): string {

@@ -9,6 +9,8 @@ import { hidden } from '../../model/hidden.svelte.ts';
 import { firstTarget, gameAt, type RecapTarget } from './target.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 
+export type MarkKind = RuleMark['kind'] | 'slow';
+
 /** Choices outlast the page, so that Back from a full replay or a debrief returns to the same moment. */
 const chosen = $state({
   of: '',
@@ -84,9 +86,18 @@ export class RecapState {
     return conceptOfRule(this.#protocols, rule, answered);
   }
 
-  /** Whether the move only differed from the textbook's. */
-  isSafe({ rule }: Pick<RuleMark, 'rule'>): boolean {
+  /** A mark that isn't a mistake is a slow move. */
+  #isSlow({ rule }: RuleMark): boolean {
     return !isMistakeIn(protocolOfTopic(this.#protocols, this.conceptOf({ rule })).outline, rule);
+  }
+
+  mistakesAmong(marks: readonly RuleMark[]): readonly RuleMark[] {
+    return marks.filter((mark) => !this.#isSlow(mark));
+  }
+
+  /** How a mark is drawn and worded. */
+  kindOf(mark: RuleMark): MarkKind {
+    return mark.kind === 'made' && this.#isSlow(mark) ? 'slow' : mark.kind;
   }
 
   readonly marksOf = ({ marks }: RecapGame): readonly RuleMark[] => {

@@ -1,9 +1,11 @@
 import type { GameResult } from '#shared/class/recap/game-digest.ts';
 import type { Share, StepResult, TaughtStep } from '#shared/class/recap/taught-steps.ts';
+import type { RuleId } from '#shared/engine/game/verdict.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
 import { m } from '#messages';
-import { agendaStepName } from '#client/ui/words/by-id.ts';
+import { agendaStepName, ruleWords } from '#client/ui/words/by-id.ts';
+import type { MarkKind } from './recap-state.svelte.ts';
 import { roomsOf } from './timeline.ts';
 
 function kindOf(games: readonly RecapGame[]): 'battles' | 'nights' | 'games' {
@@ -31,6 +33,11 @@ export function gameWords({ games }: Pick<RecapView, 'games'>, game: RecapGame, 
 }
 
 export const resultWords = (result: GameResult): string => m.recap_result({ result });
+
+/** A failure's cause lost the game, unless the other armies won it anyway. */
+export function markWords(kind: MarkKind, rule: RuleId, result: GameResult | undefined): string {
+  return m.recap_mistake({ kind: kind === 'decisive' && result === 'agreed' ? 'costly' : kind, rule: ruleWords(rule) });
+}
 
 export const stepWords = (step: TaughtStep | null): string => step?.title ?? agendaStepName(step?.kind ?? 'play');
 

@@ -15,7 +15,6 @@
 
   const protocols = playableProtocols();
   const { session, seq, seat, what, rule } = untrack(() => origin);
-  const isInRecord = rule !== null && what !== 'stopped';
 </script>
 
 <Later part={async () => ({ default: await openClassGame(protocols, model, session) })}>
@@ -24,7 +23,7 @@
       <PutRight
         {game}
         focus={{ seat, seq: seq + 1 }}
-        isMistake={isInRecord}
+        isInRecord={what !== 'stopped'}
         words={originWords({ what, rule, similar: false })}
       />
     </WithViewer>

@@ -68,10 +68,13 @@
   function reasonWords(entry: ShortlistEntry): string {
     const { upset, origin, erring } = entry;
     if (origin?.similar) return m.discuss_why_similar({ place: placeWords(entry) });
-    if (upset !== null) return upset === 'split' ? m.discuss_why_split() : m.discuss_why_alone();
     if (origin === null) return m.discuss_why_generated();
+    if (upset === 'split' && origin.rule !== null) return m.discuss_why_split();
+    if (upset !== null) return m.discuss_why_failed({ upset });
     if (origin.what === 'staged') return m.discuss_why_staged();
-    if (origin.rule === null) return origin.what === 'alone' ? m.discuss_why_alone() : m.discuss_why_correct();
+    if (origin.what === 'slow') return m.discuss_why_slow();
+    if (origin.what === 'alone') return m.discuss_why_failed({ upset: 'alone' });
+    if (origin.rule === null) return m.discuss_why_correct();
     return erring === 0 ? m.discuss_why_staged() : m.discuss_why_mistake({ count: erring });
   }
 </script>

@@ -44,7 +44,7 @@ function* secondsOf({ header, events }) {
     while (events[watched.seen.length].at <= now) watchEvent(watched, events[watched.seen.length]);
     for (const [i, log] of logs.entries())
       while (log.seqs[views[i].count] <= watched.seen.length) paxos.viewEvent(views[i], log.events[views[i].count]);
-    updateSummary(paxos.dashboard.rooms, trace, watched);
+    updateSummary(paxos, trace, watched);
     const people = views.filter(({ seat }) => !trace.bots.has(seat));
     const room = hostedRoom('R', { people: Object.fromEntries(people.map(({ seat }) => [seat, {}])) });
     const walking = [...watched.walkers.values()].flatMap(({ letter, messenger }) =>

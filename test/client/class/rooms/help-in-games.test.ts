@@ -23,7 +23,7 @@ test.each(GAMES.flatMap((game) => ['P1', 'A2'].map((seat) => [...game, seat])))(
   '%s, night %s: the help list names only the idle player, %s',
   async (id, night, idle) => {
     const protocol = CLASS_PROTOCOLS.find(({ outline }) => outline.id === id);
-    const { outline, dashboard } = protocol;
+    const { outline } = protocol;
     const settings = night === null ? defaultSettings(outline) : campaignSettings(outline, 3, night);
     const table = await hostTable(host, fakeClock(), 'help', settings, [idle]);
     for (let second = 0; second < 100; second += 1) await table.pass(1000);
@@ -39,7 +39,7 @@ test.each(GAMES.flatMap((game) => ['P1', 'A2'].map((seat) => [...game, seat])))(
     const listed = new Set();
     for (let now = 0; events.length > 0; now += 1000) {
       while (events[0]?.at <= now) watchEvent(watched, events.shift());
-      updateSummary(dashboard.rooms, trace, watched);
+      updateSummary(protocol, trace, watched);
       // The other bots stand for people who play correctly, unless they are officers who never begin.
       const isPerson = (seat) => seat === idle || isAcceptor(seat) || trace.acts.has(seat);
       const seats = all.map((seat) => ({

@@ -66,7 +66,7 @@ function roomWith(
   const watched = newWatchedGame(paxos, { armies: 3, acceptRule: 'textbook', tent: 'separate' });
   for (const event of events) watchEvent(watched, event);
   const trace = newSummaryFold(stage === undefined ? {} : { stage });
-  updateSummary(paxos.dashboard.rooms, trace, watched);
+  updateSummary(paxos, trace, watched);
   const people = Object.fromEntries(seatsOf(3).map((seat) => [seat, seats?.[seat] ?? {}]));
   const view = hostedRoom('ROOM01', { people, ...(phase === undefined ? {} : { phase }) });
   const summary = roomSummaryOf(view, watched, trace, now);

@@ -26,7 +26,7 @@ function watched(events: readonly GameEvent[]): { readonly witnessed: WatchedGam
   const witnessed = newWatchedGame(paxos, SETTINGS);
   for (const event of events) watchEvent(witnessed, event);
   const trace = newSummaryFold();
-  updateSummary(paxos.dashboard.rooms, trace, witnessed);
+  updateSummary(paxos, trace, witnessed);
   return { witnessed, trace };
 }
 
@@ -88,13 +88,14 @@ describe('a game’s outcome', () => {
     expect(told.slips.map(({ rule }) => rule)).toContain('G3');
   });
 
-  test('a mistake is listed once for each seat that made it', () => {
+  test('each mistaken move is listed, as it will be when the game is over', () => {
     const accept = (n: number, from: 'P1' | 'P2'): GameEvent => ({
       ...numbered(0),
       type: 'sent',
       letter: { id: `L${n}`, from, to: 'A1', kind: 'accept', n, value: '06:00' },
     });
     expect(summary([accept(1, 'P1'), accept(4, 'P1'), accept(2, 'P2')], 0).slips).toMatchObject([
+      { rule: 'O1', seat: 'P1', move: { facts: { n: 1 } } },
       { rule: 'O1', seat: 'P1', move: { facts: { n: 4 } } },
       { rule: 'O1', seat: 'P2', move: { facts: { n: 2 } } },
     ]);
@@ -102,9 +103,9 @@ describe('a game’s outcome', () => {
 
   test('following the log again doesn’t count earlier events twice', () => {
     const { witnessed, trace } = watched([prepare(0, 1)]);
-    updateSummary(paxos.dashboard.rooms, trace, witnessed);
+    updateSummary(paxos, trace, witnessed);
     watchEvent(witnessed, prepare(0, 2));
-    updateSummary(paxos.dashboard.rooms, trace, witnessed);
+    updateSummary(paxos, trace, witnessed);
     expect([trace.read, roomSummaryOf(hostedRoom('ROOM01', {}), witnessed, trace, 0).numbers]).toEqual([2, 2]);
   });
 

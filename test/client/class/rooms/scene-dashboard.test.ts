@@ -37,7 +37,7 @@ function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {
       continue;
     }
     for (const event of events.slice(watched.seen.length)) watchEvent(watched, event);
-    updateSummary(paxos.dashboard.rooms, trace, watched);
+    updateSummary(paxos, trace, watched);
     const asked = people.filter((seat) => promptedMove(viewOf(play, seat)) !== null);
     const at = (ms: number) => roomSummaryOf(room, watched, trace, state.at + ms);
     yield { asked, summary: at(ROOM_IDLE_MS), sooner: at(MOVE_OVERDUE_MS - 1) };

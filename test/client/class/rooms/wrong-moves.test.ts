@@ -20,7 +20,7 @@ function watch(text) {
   const watched = newWatchedGame(protocol, protocol.playerHeader(header, null));
   const trace = newSummaryFold();
   for (const event of events) watchEvent(watched, event);
-  updateSummary(protocol.dashboard.rooms, trace, watched);
+  updateSummary(protocol, trace, watched);
   return { protocol, header, events, slips: trace.slips };
 }
 
@@ -42,7 +42,7 @@ test.each([
   ['break-o3', 'proposing #2 07:00 although a promise reported #1 06:00', 'row 2'],
   ['break-o4', 'proposing #3 06:00 although the highest report was #2 07:00', 'row 3'],
   ['break-o5', 'proposing both 06:00 and 07:00 under #2', 'row 2'],
-  ['claim-unproven', 'calling #2 06:00 chosen with 0 of the 2 acceptances needed', ''],
+  ['claim-unproven', 'calling #1 06:00 chosen with 1 of the 2 acceptances needed', 'row 1'],
   ['announce-unproven', 'announcing 06:00 without proof', 'A1 in row 1'],
 ])('the mistake in %s is described as “%s”, and marked in “%s”', (name, words, place) => {
   const { slips, ...game } = watch(exampleText(name));

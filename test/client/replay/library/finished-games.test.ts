@@ -142,7 +142,7 @@ describe('a mistake is attributed to the player, or to the bot if one had taken 
       const watched = newWatchedGame(protocol, record.header);
       const trace = newSummaryFold();
       for (const event of record.events) watchEvent(watched, event);
-      updateSummary(protocol.dashboard.rooms, trace, watched);
+      updateSummary(protocol, trace, watched);
       return trace.slips.map(({ seat }) => seat);
     };
     expect([own, covered].map(seatsIn)).toEqual([[by], [null]]);
