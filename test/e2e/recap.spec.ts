@@ -45,6 +45,17 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     await lookAround(page, 'recap');
   });
 
+  await test.step('a mistake can be included in a debrief, but an officer’s prepare can’t', async () => {
+    const include = game.getByRole('checkbox', { name: /this move/ });
+    await expect(include).toBeVisible();
+    await game.getByRole('button', { name: 'First move' }).click();
+    await expect(async () => {
+      await game.getByRole('button', { name: 'Next move' }).click();
+      await expect(game.locator('.told')).toContainText(/asks .* to promise #/, { timeout: 500 });
+    }).toPass();
+    await expect(include).toBeHidden();
+  });
+
   await test.step('one student’s mistakes are listed, and hiding names removes theirs', async () => {
     await change(page, LOOKS[0]);
     await page.reload();
@@ -53,7 +64,7 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     const students = page.getByRole('combobox', { name: 'Whose mistakes to show' });
     await students.selectOption({ label: await students.getByText(`${name}: `).innerText() });
     await expect(
-      page.getByRole('heading', { name: new RegExp(`^${name}: \\d+ mistakes? in the games$`) }),
+      page.getByRole('heading', { name: new RegExp(`^${name}: \\d+ mistakes?( and \\d+ slow moves?)? in the games$`) }),
     ).toBeVisible();
     await page.getByRole('button', { name: 'Hide names' }).click();
     await expect(game.locator('.space-time')).toContainText('general 1');

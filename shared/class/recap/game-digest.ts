@@ -1,10 +1,11 @@
 /** The little that a recap's timeline needs of a finished game. It names people by pseudonym. */
 import { letterSentBy, personSeated } from '../../engine/game/events.ts';
 import { isBattle } from '../../engine/game/mode.ts';
+import { isMistakeIn } from '../../engine/game/outline.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
-import { causesIn, type Diagnosis } from '../../engine/replay/diagnosis.ts';
+import { causesIn, type Diagnosis, type Mistake } from '../../engine/replay/diagnosis.ts';
 import { actRows } from '../marks/acts-spreadsheet.ts';
 import type { Student } from '../model/people.ts';
 import type { PlayedProtocol } from '../protocol.ts';
@@ -43,6 +44,11 @@ export interface GameDigest {
   readonly marks: readonly RuleMark[];
 }
 
+interface DiagnosedPart {
+  readonly part: FinishedGame;
+  readonly diagnosis: Diagnosis;
+}
+
 /** `parts` are the game's instances, or else the game itself. `marking` is their protocol. */
 export function digestOfGame(
   played: PlayedProtocol,
@@ -53,12 +59,13 @@ export function digestOfGame(
   const { header, events, verdict } = whole;
   const { diagnosisOf } = marking.teaching.discussing;
   const diagnosed = parts.map((part) => ({ part, diagnosis: diagnosisOf(part, part.verdict) }));
+  const lost = firstToFail(diagnosed);
   // A majority isn't enough to win a battle in which an army attacked at another time.
-  const isLost = isBattle(header) && diagnosed.some(({ diagnosis }) => diagnosis.failure !== null);
+  const isLost = isBattle(header) && lost !== undefined;
   const result =
     verdict.outcome === 'broken' ? 'broken' : played.stars(verdict).agreed && !isLost ? 'agreed' : 'failed';
-  const made = diagnosed.flatMap(({ part, diagnosis }) => wrongMovesIn(marking, part, diagnosis));
-  const marks = [...oncePerEnvelope(made), ...parts.flatMap(stoppedMovesIn)];
+  const made = diagnosed.flatMap((one) => wrongMovesIn(marking, one, one === lost ? causesIn(one.diagnosis) : []));
+  const marks = [...oncePerEnvelope(marking, made), ...parts.flatMap(stoppedMovesIn)];
   return {
     lasted: events.at(-1)?.at ?? 0,
     result,
@@ -66,6 +73,14 @@ export function digestOfGame(
     ...(marking.teaching.splitting && { instances: parts.flatMap(firstMoveIn) }),
     marks: marks.sort((a, b) => a.at - b.at),
   };
+}
+
+/** A game of many instances fails at its earliest split, or else at its earliest other failure. */
+function firstToFail(parts: readonly DiagnosedPart[]): DiagnosedPart | undefined {
+  const timeOf = ({ part, diagnosis }: DiagnosedPart): number =>
+    part.events[(diagnosis.failure?.seq ?? 0) - 1]?.at ?? 0;
+  const failed = parts.filter(({ diagnosis }) => diagnosis.failure !== null).sort((a, b) => timeOf(a) - timeOf(b));
+  return failed.find(({ diagnosis }) => diagnosis.failure?.kind === 'split') ?? failed[0];
 }
 
 function seatsIn({ events, students }: FinishedGame): GameDigest['seats'] {
@@ -90,18 +105,21 @@ function instanceField({ session }: FinishedGame): Pick<RuleMark, 'instance'> {
   return instance === null ? {} : { instance };
 }
 
-/** The students' own mistakes and slow moves, and anybody's mistake that is a cause of the failure. */
-function wrongMovesIn({ teaching }: PlayedProtocol, game: FinishedGame, diagnosis: Diagnosis): readonly RuleMark[] {
+/** The students' own mistakes and slow moves, and anybody's mistake that is among the `causes`. */
+function wrongMovesIn(
+  { teaching }: PlayedProtocol,
+  { part: game, diagnosis }: DiagnosedPart,
+  causes: readonly Mistake[],
+): readonly RuleMark[] {
   const { header, students } = game;
   const { isStaged, isUnknowable } = teaching.marking;
   const { mistakes, slowMoves } = diagnosis;
-  const causes = new Set(causesIn(diagnosis).map(({ seq }) => seq));
   const slow = new Set(slowMoves.map(({ seq }) => seq));
   return actRows(game, [...mistakes, ...slowMoves]).flatMap(({ seq, at, seat, player, bot, broken }) =>
     broken.flatMap(({ rule }): RuleMark[] => {
       const isNobodys = bot || isStaged?.(header, seat, rule) || isUnknowable?.(rule);
       const student = isNobodys ? null : (students.get(player ?? '') ?? null);
-      const kind = causes.has(seq) ? 'decisive' : 'made';
+      const kind = causes.some((cause) => cause.seq === seq) ? 'decisive' : 'made';
       if (student === null && kind === 'made') return [];
       const answered = slow.has(seq) ? kindAnsweredAt(game, seq) : undefined;
       return [{ ...instanceField(game), seq, at, seat, rule, ...(answered && { answered }), kind, student }];
@@ -115,11 +133,13 @@ function kindAnsweredAt({ events }: FinishedGame, seq: number): string | undefin
   return events.map(letterSentBy).find((letter) => letter?.id === answer.re)?.kind;
 }
 
-/** One envelope may carry the same wrong move to several instances. It is marked at one where it was decisive, or else at the first. */
-function oncePerEnvelope(marks: readonly RuleMark[]): readonly RuleMark[] {
-  const gravestFirst = marks.toSorted((a, b) => Number(b.kind === 'decisive') - Number(a.kind === 'decisive'));
-  return marks.filter(({ instance, at, seat, rule }) => {
-    const gravest = gravestFirst.find((one) => one.at === at && one.seat === seat && one.rule === rule);
+/** One envelope may carry a move to several instances. It is marked at the one where it was gravest. */
+function oncePerEnvelope({ outline }: PlayedProtocol, marks: readonly RuleMark[]): readonly RuleMark[] {
+  const gravityOf = ({ kind, rule }: RuleMark): number =>
+    Number(kind === 'decisive') + Number(isMistakeIn(outline, rule));
+  const gravestFirst = marks.toSorted((a, b) => gravityOf(b) - gravityOf(a));
+  return marks.filter(({ instance, at, seat }) => {
+    const gravest = gravestFirst.find((one) => one.at === at && one.seat === seat);
     return gravest?.instance === instance;
   });
 }

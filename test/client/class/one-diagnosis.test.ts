@@ -14,9 +14,9 @@ import { paxos } from '../support/class-protocols.ts';
 import { cleanup, render, screen } from '../support/render.ts';
 import { gameOf, sessionOf } from '../support/replays.ts';
 
-afterEach(async () => {
+afterEach(() => {
   cleanup();
-  await language.choose('en');
+  language.choose('en');
 });
 
 test('a running game’s card counts a claim and its announcements as one mistake', () => {
@@ -33,8 +33,8 @@ test('a running game’s card counts a claim and its announcements as one mistak
 test.each([
   ['en', /slow/i],
   ['zh', /拖慢/],
-])('a needless refusal has one name in the help list, the discussion and the timeline: %s', async (code, name) => {
-  await language.choose(code);
+])('a needless refusal has one name in the help list, the discussion and the timeline: %s', (code, name) => {
+  language.choose(code);
   const mistake = { rule: 'L1', concept: 'accepting', side: 'no', slow: true };
   const [person] = studentStatuses({ students: [{ student: 's1', is: 'here', place: null, mistake }] }, []);
   expect(NEED_WORDS[helpNeedOf(person)]()).toMatch(name);

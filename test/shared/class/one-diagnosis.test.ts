@@ -91,6 +91,17 @@ test('a wrong answer to a long letter is one mark, however many forts it was abo
   expect(marks).toMatchObject([{ instance: 1, rule: 'L1' }]);
 });
 
+test('on the march, only the causes of the night’s first failure are decisive, and a split outranks a lost army', () => {
+  const march = protocolIn(PROTOCOLS, { protocol: 'march' });
+  const decisiveIn = (...names) => {
+    const forts = names.map((name, i) => ({ ...classScene(name), session: `night.${i + 1}` }));
+    const { marks } = digestOfGame(paxos, march, forts[0], forts);
+    return marks.filter(({ kind }) => kind === 'decisive').map(({ instance, rule }) => [instance, rule]);
+  };
+  expect(decisiveIn('needlessRefusal', 'guessBelieved')).toEqual([[2, 'O7']]);
+  expect(decisiveIn('guessBelieved', 'lateMistake')).toEqual([[2, 'O3']]);
+});
+
 describe.each(seedsFrom(0, 600))('in the random game %i', (seed) => {
   test('the class tells the diagnosis of the whole record, and can ask about the moves that it offers', () => {
     const record = sloppyGame('paxos', seed);

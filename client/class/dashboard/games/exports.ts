@@ -42,6 +42,7 @@ export function actsCsv(
     protocols,
     games.map(({ game, text, verdict, players }) => {
       const read = readRecord(protocols, text);
+      // eslint-disable-next-line no-restricted-properties -- The file's documented columns list the judge's own findings.
       const rows = read.ok ? actRows(read.record, verdict.violations) : [];
       const kept =
         only === null || game.section !== undefined

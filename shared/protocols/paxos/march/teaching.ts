@@ -49,11 +49,6 @@ const discussing: typeof paxos.discussing = {
       .turnsIn(header, events)
       .filter(({ seq, move }) => seq >= vanguards && !followsFromClaim(move));
   },
-  diagnosisOf(record, verdict) {
-    const diagnosis = paxos.discussing.diagnosisOf(record, verdict);
-    // Armies obey an announcement automatically, so none chooses to attack alone.
-    return verdict.outcome === 'broken' ? diagnosis : { ...diagnosis, failure: null };
-  },
 };
 
 const playing: StudentSimulator<MarchView, MarchMove> = {
