@@ -49,9 +49,6 @@ const discussing: typeof paxos.discussing = {
       .turnsIn(header, events)
       .filter(({ seq, move }) => seq >= vanguards && !followsFromClaim(move));
   },
-  // Armies obey an announcement automatically, so none chooses to attack alone.
-  upsetIn: (header, events, verdict) =>
-    verdict.outcome === 'broken' ? paxos.discussing.upsetIn(header, events, verdict) : null,
 };
 
 const playing: StudentSimulator<MarchView, MarchMove> = {
