@@ -1,12 +1,11 @@
 <script lang="ts">
   import type { Focus } from '#shared/engine/diagram/picture-labels.ts';
-  import { faultsIn, wrongMoveAt } from '#shared/engine/replay/diagnosis.ts';
   import { m } from '#messages';
   import OverviewDiagram from '../../ui/diagram/OverviewDiagram.svelte';
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
   import { sentences } from '../../ui/words/text.ts';
   import type { ReplayedGame } from './game.svelte.ts';
-  import { sideLineQuestion } from './questions.ts';
+  import { alsoCorrectedWords, sideLineQuestion } from './questions.ts';
 
   /** A game as it was played, beside its corrected game if the move in focus was wrong. It names nobody, and fills its container. */
   interface Props {
@@ -23,19 +22,6 @@
   const cast = useCast();
   const correction = $derived(isInRecord ? game.correctionOf(focus.seq) : null);
   const corrected = $derived(correction && game.along(correction));
-
-  /** Says what else had to be corrected, so that the class doesn't credit this move with the whole difference. */
-  const othersWords = $derived.by(() => {
-    const { account } = game;
-    if (account === null) return '';
-    const own = wrongMoveAt(account, focus.seq);
-    const others = faultsIn(account).filter((one) => one !== own && correction?.corrects?.includes(one.seq));
-    const count = others.filter(({ world }) => !world).length;
-    return sentences([
-      count > 0 && m.replay_put_right_others({ count }),
-      others.length > count && m.replay_put_right_dry(),
-    ]);
-  });
 </script>
 
 {#snippet side(heading: string, shown: ReplayedGame, about: string, shownFocus: Focus | undefined)}
@@ -70,7 +56,9 @@
   {#if corrected?.side}
     <!-- An earlier correction renumbers the events, so the move in focus can't be found by its seq. -->
     {const isSameMove = $derived(corrected.side.line.from >= focus.seq - 1)}
-    {const about = $derived(sentences([sideLineQuestion(corrected.side, cast), othersWords]))}
+    {const about = $derived(
+      sentences([sideLineQuestion(corrected.side, cast), alsoCorrectedWords(corrected.side, [focus.seq])]),
+    )}
     {@render side(m.replay_put_right(), corrected, about, isSameMove ? focus : undefined)}
   {/if}
 </div>

@@ -3,7 +3,7 @@
   import { useCast } from '../../ui/parts/cast.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
   import type { ReplayPosition } from './position.svelte.ts';
-  import { sideLineQuestion } from './questions.ts';
+  import { alsoCorrectedWords, sideLineQuestion } from './questions.ts';
 
   /** How the game ended, or a side line's question and its answer. */
   interface Props {
@@ -29,6 +29,8 @@
     if (side === null) return '';
     const { played, line } = side;
     if (line.more) return m.line_more();
+    const causes = played.causes.map(({ seq }) => seq);
+    if (line.corrects?.some((seq) => causes.includes(seq))) return alsoCorrectedWords(side, causes);
     const first = game.firstChange?.first ?? 0;
     const mends = !game.isOpen && !line.corrects && played.account?.mistakes.some(({ seq }) => seq > first);
     return mends ? m.line_mends() : '';

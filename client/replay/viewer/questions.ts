@@ -1,10 +1,10 @@
 import { letterSentBy, seatChangedBy, type GameEvent } from '#shared/engine/game/events.ts';
 import type { Letter } from '#shared/engine/game/message-log.ts';
 import type { RecordEvent } from '#shared/engine/game/record.ts';
-import { wrongMoveAt } from '#shared/engine/replay/diagnosis.ts';
+import { faultsIn, wrongMoveAt } from '#shared/engine/replay/diagnosis.ts';
 import { m } from '#messages';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
-import { listed } from '../../ui/words/text.ts';
+import { listed, sentences } from '../../ui/words/text.ts';
 import { partiesTo } from '../../ui/words/vanguard.ts';
 import type { ReplayedGame, SideLineOfGame } from './game.svelte.ts';
 
@@ -59,4 +59,16 @@ export function sideLineQuestion({ played, line }: SideLineOfGame, cast: NamedCa
   if (!seat) return m.had_on();
   const ask = change.type === 'crashed' ? m.had_raid : 'world' in change ? m.had_rain : m.had_other;
   return ask({ who: cast.label(seat) });
+}
+
+/** What a corrected game changes besides the moves at `seqs`, so that nobody credits those with the whole difference. */
+export function alsoCorrectedWords({ played: { account }, line }: SideLineOfGame, seqs: readonly number[]): string {
+  if (account === null) return '';
+  const named = seqs.map((seq) => wrongMoveAt(account, seq));
+  const others = faultsIn(account).filter((one) => !named.includes(one) && line.corrects?.includes(one.seq));
+  const count = others.filter(({ world }) => !world).length;
+  return sentences([
+    count > 0 && m.replay_put_right_others({ count }),
+    others.length > count && m.replay_put_right_dry(),
+  ]);
 }

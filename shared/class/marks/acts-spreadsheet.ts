@@ -3,7 +3,7 @@ import { isRain, type GameEvent } from '../../engine/game/events.ts';
 import { modeOf } from '../../engine/game/mode.ts';
 import type { RecordEvent, SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
-import type { RuleId, Violation } from '../../engine/game/verdict.ts';
+import type { RuleId, Verdict, Violation } from '../../engine/game/verdict.ts';
 
 export interface BrokenRule {
   readonly rule: RuleId;
@@ -23,6 +23,10 @@ export interface ActRow {
   readonly event: RecordEvent;
   readonly broken: readonly BrokenRule[];
 }
+
+/** Every act with all the rules that it broke, as the spreadsheet lists them. */
+export const judgedActRows = (record: SessionRecord, { violations }: Verdict): readonly ActRow[] =>
+  actRows(record, violations);
 
 export function actRows(
   { header, events }: SessionRecord,

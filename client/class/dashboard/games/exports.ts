@@ -1,6 +1,6 @@
 /** File exports of played games: their records, their verdicts, and one table of all acts. */
 import { strToU8, zipSync, type Zippable } from 'fflate';
-import { actRows } from '#shared/class/marks/acts-spreadsheet.ts';
+import { judgedActRows } from '#shared/class/marks/acts-spreadsheet.ts';
 import type { TeachingPart } from '#shared/class/teaching-part.ts';
 import type { Protocol } from '#shared/engine/game/protocol.ts';
 import type { Verdict } from '#shared/engine/game/verdict.ts';
@@ -43,7 +43,7 @@ export function actsCsv(
     games.map(({ game, text, verdict, players }) => {
       const read = readRecord(protocols, text);
       // eslint-disable-next-line no-restricted-properties -- The file's documented columns list the judge's own findings.
-      const rows = read.ok ? actRows(read.record, verdict.violations) : [];
+      const rows = read.ok ? judgedActRows(read.record, verdict) : [];
       const kept =
         only === null || game.section !== undefined
           ? rows

@@ -52,6 +52,15 @@ describe('the verdict and its explanation', () => {
     expect(head.seq).toBe(48);
   });
 
+  test('the corrected game says if another mistake had to be corrected too', async () => {
+    openDesk(exampleSession('two-to-blame'), { at: 15 });
+    await pressButton(/had kept the rules/);
+    const title = await screen.findByRole('heading', { name: /had kept the rules/ });
+    expect(title.nextElementSibling.textContent).toMatch(
+      /^Consensus reached: 06:00\. One other mistake is corrected too\./,
+    );
+  });
+
   test('a move that the correction rules out stays in the list, marked as left out', async () => {
     const session = exampleSession('break-o1');
     openDesk(session, { at: session.protocol.judge(session.record).blame[0].seq });
