@@ -238,6 +238,7 @@ test('from the notice, the instructor chooses one of two tries, and can change t
   await inspect(page, 'device-flagged');
   await press(page, 'Count this try instead');
   await expect(page.getByText('No mark is flagged.')).toBeVisible();
+  await expect(tries).toContainText(['Count this try instead', 'Counts']);
   await page.keyboard.press('Escape');
   await expect(instructor.button(/flagged|^Review$/)).toHaveCount(0);
 

@@ -5,6 +5,7 @@
  */
 import { memo } from '../collections.ts';
 import type { ClassState } from '../model/class.ts';
+import type { ColumnId } from '../model/marks.ts';
 import type { RecordId, Student, Trust } from '../model/people.ts';
 import { isStudent, studentByToken } from '../state/students.ts';
 import type { Adjustments } from './adjustments.ts';
@@ -164,10 +165,15 @@ export function isConfirmed(enrolled: Enrolled, { parts, pseudonyms }: StudentRe
   return parts.some(({ confirmed }) => confirmed) || pseudonyms.some(cameByLink);
 }
 
-/** Whether a mark that the device earned is kept from it, because the instructor has replaced or excused it. */
-export function isOverridden({ hasProof, record }: Pick<Device, 'hasProof' | 'record'>, column: string): boolean {
+/** Whether a mark that the device earned is kept from it, because the instructor has replaced or excused it, or chosen another try. */
+export function isOverridden(
+  { hasProof, record, own = record }: Pick<Device, 'hasProof' | 'record'> & Partial<Pick<Device, 'own'>>,
+  column: ColumnId,
+): boolean {
   const { understanding, participation, excused } = record.adjustments[column] ?? {};
-  return !hasProof && (understanding ?? participation ?? excused) !== undefined;
+  const chosen = record.parts.map(({ settled }) => settled?.[column]).find(Boolean)?.counts ?? '';
+  const isPassedOver = record.pseudonyms.includes(chosen) && !own.pseudonyms.includes(chosen);
+  return !hasProof && (isPassedOver || (understanding ?? participation ?? excused) !== undefined);
 }
 
 export function isLockedOut({ locked }: ClassState, { part, hasProof }: Device): boolean {

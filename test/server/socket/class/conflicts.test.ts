@@ -52,6 +52,16 @@ describe('a cell with two tries', () => {
     });
   });
 
+  test('doesn’t show the first device a mark that no longer counts, once the other try is chosen', async () => {
+    const { term, first, run } = await conflict();
+    const choose = (counts) => run({ type: 'settle', record: 'r1', column: 'homework_1', seen: ['p1', 'p2'], counts });
+    const withheld = async () => (await term.ownTerm(first)).rows[0].withheld ?? [];
+    await choose('p2');
+    expect(await withheld()).toContain('homework_1');
+    await choose('p1');
+    expect(await withheld()).not.toContain('homework_1');
+  });
+
   test('is not flagged if one worksheet was merely opened', async () => {
     const { type, flags, conflictIn, cellsOf } = await deviceClass();
     await type(ANA, 1, []);
@@ -115,7 +125,7 @@ describe('settling a cell', () => {
     expect(await historyOf('r1', 'homework_1')).toMatchObject([{ action, at: term.now }]);
     expect(await historyOf('r1', 'homework_2')).toMatchObject([{ note: true }]);
     expect([await shownTo(first), await shownTo(second)]).toEqual([
-      [0, null],
+      [counts === 'p2' ? null : 0, null],
       [100, 100],
     ]);
     for (const token of [first, second]) expect(JSON.stringify(await term.ownTerm(token))).not.toContain(NOTE);
