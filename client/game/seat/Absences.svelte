@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isNamesake, withoutNumber } from '#shared/engine/room/names.ts';
   import { useAbsence } from '../../ui/board/absence.ts';
   import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
@@ -17,7 +18,9 @@
 
   const you = $derived(desk.room?.view?.you);
   /** A student who has changed devices may have left a seat under their own name. */
-  const others = $derived([...cast.names].filter(([seat, name]) => seat !== you?.seat && name !== you?.name));
+  const others = $derived(
+    [...cast.names].filter(([seat, name]) => seat !== you?.seat && !isNamesake(name, withoutNumber(you?.name ?? ''))),
+  );
   const namesOf = (absence: 'away' | 'bot'): readonly string[] =>
     others.flatMap(([seat, name]) => (absenceOf(seat) === absence ? name : []));
   const covered = $derived(namesOf('bot'));

@@ -39,7 +39,7 @@ test('tells a returning player that the seat is theirs again, unless a bot has i
 });
 
 test('says who is away, but not of the seat that a student has left on another device', () => {
-  const view = friendsView({ P1: 'Ada', A1: 'Ada', A2: 'Bo' }, 'Ada');
+  const view = friendsView({ P1: 'Ada', A1: 'ADA', A2: 'Bo' }, 'Ada');
   const seats = view.seats.map((one) => ({ ...one, here: one.seat === 'P1' }));
   const { container } = render(LiveSeats, { view: { ...view, seats, you: { ...view.you, seat: 'P1' } } });
   expect(container.textContent.match(/\w{2,3} is away/g)).toEqual([expect.stringContaining('Bo')]);
