@@ -68,7 +68,7 @@ const caption = () => film()?.querySelector('.caption')?.textContent.trim();
 test('a player with the record sees a mistake described once, and no details or downloads', async () => {
   await giveRecord(await over(roomView({ seat: 'P2', phase: 'over', rest: { record: true } })));
   await screen.findByRole('table');
-  expect(screen.getAllByText(/highest-numbered report/)).toHaveLength(1);
+  expect(screen.getAllByText(/although the highest-numbered report/)).toHaveLength(1);
   expect(screen.queryByText(/Download|Everyone|Your mistakes|Turning points/)).toBeNull();
 });
 

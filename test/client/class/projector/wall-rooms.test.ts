@@ -56,5 +56,5 @@ test('the projector gives the time left in words, so that it can’t be mistaken
 test('after a game without a lesson, the key points include the rule of the highest number', () => {
   const played = [{ round: 1, room: 'ROOM01', session: 'a', at: null, lesson: null, gone: false }];
   render((anchor) => projector(anchor, () => ({ view: deskView({ played }), protocol: paxos })));
-  expect(screen.getByText(/highest number/)).toBeTruthy();
+  expect(screen.getByText(/highest-numbered report/)).toBeTruthy();
 });

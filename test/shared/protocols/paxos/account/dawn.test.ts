@@ -57,9 +57,7 @@ test('the end-of-game table marks every mistake at its round and player, and mar
 
 test('a general credited with passing a time on had accepted it, and reported it before the later proposal', () => {
   const fates = new Set();
-  for (const { id, record, verdict, carry, table, witness } of GAMES.filter(
-    (one) => one.carry !== null && one.witness === null,
-  )) {
+  for (const { id, record, verdict, carry, table, witness } of GAMES.filter((one) => one.carry !== null)) {
     const { general, officer, from, into, fate } = carry;
     const [{ reply }, { letter }] = [general, officer].map(({ seq }) => record.events[seq - 1]);
     expect(hasVoted(generalIn(refereeAt(record, general.seq), general.seat).acceptor, from.n, from.value), id).toBe(
