@@ -128,6 +128,11 @@ export class GameTable {
     if (!general.granted.has(request.n)) general.granted.set(request.n, request.from);
   }
 
+  rainOn(general: GeneralMind): void {
+    this.events.push({ ...this.#stamp(), type: 'wrote', by: general.seat, notebook: EMPTY_NOTEBOOK, world: true });
+    general.notebook = EMPTY_NOTEBOOK;
+  }
+
   write(general: GeneralMind, notebook: Notebook): void {
     this.events.push({ ...this.#stamp(), type: 'wrote', by: general.seat, notebook });
     general.notebook = notebook;

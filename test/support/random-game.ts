@@ -22,6 +22,8 @@ export interface RandomGameOptions {
   readonly slips?: number;
   /** About how many steps are played before the orders. */
   readonly length?: number;
+  /** How likely it is that rain erases a notebook before each step. */
+  readonly rain?: number;
 }
 
 export interface RandomGame {
@@ -40,7 +42,10 @@ export function randomGame(seed: number, options: RandomGameOptions = {}): Rando
   const length = options.length ?? chance.between(25, 45) + settings.armies * 12;
   const table = new GameTable(settings, chance);
   const play = new Play(table, slips);
-  for (let step = 0; step < length; step += 1) play.step();
+  for (let step = 0; step < length; step += 1) {
+    if (options.rain !== undefined && chance.chance(options.rain)) table.rainOn(chance.pick(table.generals));
+    play.step();
+  }
   play.finish();
   return { header: { id: `random-${seed}`, ...settings }, events: table.events };
 }

@@ -67,6 +67,10 @@ export class Story {
     this.#add({ type: 'wrote', by, notebook });
   }
 
+  rain(by: Acceptor): void {
+    this.#add({ type: 'wrote', by, notebook: book(0), world: true });
+  }
+
   claim(by: Proposer, n: number, value: string): void {
     this.#add({ type: 'claimed', by, n, value, evidence: [] });
   }

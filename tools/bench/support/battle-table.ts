@@ -1,4 +1,4 @@
-/** Simulated people play battles on the real host, in simulated time. One of them may have a misconception. */
+/** Simulated people play battles on the real host, in simulated time. Any of them may have a misconception or a bad habit. */
 import { Dice } from '#shared/engine/game/dice.ts';
 import {
   acceptorsOf,
@@ -16,7 +16,7 @@ import type { Room } from '#shared/host/room/room.ts';
 import { isRequest } from '#shared/protocols/paxos/letters.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
 import { generalBot, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
-import { officerBot } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
+import { claimOf, officerBot } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '#shared/protocols/paxos/play/header.ts';
@@ -31,11 +31,15 @@ export const MISCONCEPTIONS = {
 } as const;
 export type Misconception = (typeof MISCONCEPTIONS)[keyof typeof MISCONCEPTIONS][number];
 
+/** Unlike a misconception, a habit needn't split the armies, and the red army's tricks aren't aimed at it. */
+export const BAD_HABITS = { general: ['refuses-needlessly'], officer: ['one-acceptance'] } as const;
+type Flaw = Misconception | (typeof BAD_HABITS)[keyof typeof BAD_HABITS][number];
+
 export interface Company {
   readonly seed: string;
   readonly seats: readonly Seat[];
-  /** A misconception belongs to the person who begins at that seat. */
-  readonly mistaken?: Readonly<Partial<Record<Seat, Misconception>>>;
+  /** A misconception or a habit belongs to the person who begins at that seat. */
+  readonly mistaken?: Readonly<Partial<Record<Seat, Flaw>>>;
   /** The room plays sets, as the page asks it to. */
   readonly sets?: true;
   readonly settings?: Partial<RoomSettings>;
@@ -75,8 +79,8 @@ const LONGEST_BACK_OFF_MS = 10_000;
 function generalMove(
   view: PlayerView,
   now: number,
-  { dawdling = 0 }: Company,
-  belief?: Misconception,
+  { seed, dawdling = 0 }: Company,
+  belief?: Flaw,
 ): PlayerCommand | null {
   const move = generalBot(view);
   const [letter] = unansweredRequests(view);
@@ -86,11 +90,13 @@ function generalMove(
     const entry = { ...move.entry, accepted: { n: letter.n, value: letter.value } };
     return { ...move, entry, reply: { kind: 'accepted' } };
   }
+  if (belief === 'refuses-needlessly' && new Dice(`${seed} ${move.re}`).below(3) === 0)
+    return { ...move, entry: {}, reply: { kind: 'reject', promised: view.notebook.promised } };
   const hides = belief === 'reports-nothing' && move.reply?.kind === 'promise';
   return hides ? { ...move, reply: { kind: 'promise', accepted: null } } : move;
 }
 
-function officerMove(view: PlayerView, now: number, company: Company, belief?: Misconception): PlayerCommand | null {
+function officerMove(view: PlayerView, now: number, company: Company, belief?: Flaw): PlayerCommand | null {
   const { seat, header, proposer } = view;
   const wish = header.wish ?? '';
   // Its whims last for a round.
@@ -112,6 +118,17 @@ function officerMove(view: PlayerView, now: number, company: Company, belief?: M
   const reports = [...(proposer.promises.get(move.n)?.values() ?? [])].slice(0, quorumOf(header.armies));
   if (belief === 'first-report') return { ...move, value: reports.find((one) => one !== null)?.value ?? wish };
   return belief === 'own-time' ? { ...move, value: wish } : move;
+}
+
+/** The one tap that claims, announces and orders, as soon as any general has accepted the officer's proposal. */
+function attackOnOneAcceptance(view: PlayerView): readonly PlayerCommand[] | null {
+  const { seat, header, received, proposer, order } = view;
+  const letters = [...received.values()].map(({ letter }) => letter);
+  const vote = letters.findLast((letter) => letter.kind === 'accepted');
+  if (vote?.n !== proposer.highest || order !== undefined) return null;
+  const { n, value } = vote;
+  const to = seatsOf(header.armies).filter((other) => other !== seat);
+  return [claimOf(view, n, value), { type: 'announce', to, value }, { type: 'order', value }];
 }
 
 /** When the desk's time is up, it resends to the silent generals. It asks again only if that can't help. */
@@ -173,9 +190,12 @@ export class BattleTable {
       choose(view, now) {
         const first = seats[friends.findIndex(({ play }) => play === view)];
         const belief = first && company.mistaken?.[first];
-        if (view.header.redLimits && isProposer(view.seat) && !view.down)
+        if (view.down) return null;
+        if (isAcceptor(view.seat)) return generalMove(view, now, company, belief);
+        const attack = belief === 'one-acceptance' ? attackOnOneAcceptance(view) : null;
+        if (view.header.redLimits && belief === undefined)
           return moveAgainstFriend(view, now, friends.filter(({ play }) => play && isProposer(play.seat)).length > 1);
-        return view.down ? null : (isAcceptor(view.seat) ? generalMove : officerMove)(view, now, company, belief);
+        return attack ?? officerMove(view, now, company, belief);
       },
     });
     for (const friend of friends) friend.arrange({ type: 'stand' });

@@ -24,8 +24,8 @@ export interface Habits {
   readonly lapse?: number;
   /** What it does as the red army, about each event that it sees. */
   readonly command?: (event: RedEvent, friend: Friend) => void;
-  /** How it picks a move, if not as its desk advises. */
-  readonly choose?: (view: PlayerView, now: number) => PlayerCommand | null;
+  /** How it picks a move, if not as its desk advises. One tap may send several commands. */
+  readonly choose?: (view: PlayerView, now: number) => PlayerCommand | readonly PlayerCommand[] | null;
 }
 
 const advisedMove = (view: PlayerView, now: number): PlayerCommand | null =>
@@ -107,7 +107,7 @@ export class Friend {
     if (now < this.#movesAt) return;
     this.#movesAt = null;
     this.moves += 1;
-    this.act(move);
+    for (const command of [move].flat()) this.act(command);
   }
 
   #thinkingTime(): number {
