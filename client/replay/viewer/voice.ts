@@ -143,7 +143,7 @@ export function summaryPhrases<L extends Letter>(account: Account, reader: Reade
         ...chargesOf('slow', slowMoves as readonly M[], say),
         ...chargesOf(
           'rain',
-          rain.flatMap((one) => [{ ...one, sequels: [] }, ...one.sequels]),
+          rain.flatMap((one) => [{ ...one, sequels: [] }, ...one.sequels.filter(({ world }) => world)]),
           ({ root, by }) => (root ? rained(by) : m.verdict_forgot({ who: cast.label(by) })),
         ),
         ...chargesOf('safe', safeMoves, ({ by, seq }) => m.verdict_safe_move({ who: who(by, seq) })),

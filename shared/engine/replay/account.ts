@@ -22,7 +22,7 @@ export interface Contribution extends MoveRef {
   readonly type: string;
 }
 
-/** Without the record, an account has no seatings, deeds or catches. Its outcome, stars and mistakes are the same. */
+/** Without the record, an account has no seatings, deeds or catches. Its outcome and stars are the same, and nearly always its mistakes. */
 export interface Account<Rule extends string = string> extends Diagnosis<Mistake<Rule>> {
   readonly outcome: Verdict['outcome'];
   /** The armies succeeded, and so the red army lost. */

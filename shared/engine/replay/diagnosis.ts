@@ -59,31 +59,37 @@ export function gradeMoves<V extends Violation>(
   violations: readonly V[],
   { isSlow = ({ severity }) => severity === 'slow', ...tracing }: Grading<V> = {},
 ): GradedMoves<WithSequels<V>> {
-  const grave = new Set(violations.flatMap((one) => (isMistake(one) || one.world ? one.seq : [])));
-  const slow = new Set(violations.flatMap((one) => (isSlow(one) ? one.seq : [])));
-  const safe = violations.filter(({ seq }) => !grave.has(seq));
-  const rained = violations.filter(({ world }) => world);
+  const rankOf = (one: V): number => (isGrave(one) ? 0 : isSlow(one) ? 1 : 2);
+  const worstFirst = violations.toSorted((a, b) => a.seq - b.seq || rankOf(a) - rankOf(b));
+  const moves = asMoves(worstFirst, tracing);
+  const minor = moves.filter((one) => !isGrave(one));
   return {
-    mistakes: asMoves(violations.filter(isMistake), tracing),
-    slowMoves: asMoves(safe.filter(isSlow), {}),
-    safeMoves: asMoves(
-      safe.filter(({ seq }) => !slow.has(seq)),
-      {},
-    ),
-    rain: asMoves(rained, { spoils: ({ by }) => [by], follows: ({ by, root }) => (root ? null : by) }),
+    mistakes: moves.filter(isMistake),
+    slowMoves: minor.filter(isSlow),
+    safeMoves: minor.filter((one) => !isSlow(one)),
+    rain: moves.filter(({ world }) => world),
   };
 }
 
-function asMoves<V extends Violation>(violations: readonly V[], { spoils, follows }: Grading<V>): WithSequels<V>[] {
+const isGrave = (violation: Violation): boolean => isMistake(violation) || violation.world === true;
+
+/** A grave violation joins the move that it follows from, or else its own event's. A lesser one goes with its event's worst. */
+function asMoves<V extends Violation>(violations: readonly V[], tracing: Grading<V>): WithSequels<V>[] {
+  const { spoils = ({ by, world }) => (world ? [by] : []), follows = ({ by, root }) => (root ? null : by) } = tracing;
   type Growing = V & { readonly sequels: V[] };
   const moves = new Map<number, Growing>();
   const spoilers = new Map<string | null, Growing>();
+  const owners = new Map<number, Growing>();
   for (const violation of violations) {
-    const earlier = spoilers.get(follows?.(violation) ?? null) ?? moves.get(violation.seq);
-    const move = earlier ?? { ...violation, sequels: [] };
-    if (earlier === undefined) moves.set(move.seq, move);
+    const { seq, root, world } = violation;
+    const source = spoilers.get(follows(violation));
+    const earlier = isGrave(violation) ? (source ?? moves.get(seq)) : owners.get(seq);
+    // The verdict excuses every consequence after a rain, even one that the rain had no part in.
+    const move = earlier ?? { ...violation, ...(world && !root && { world: undefined }), sequels: [] };
+    if (earlier === undefined) moves.set(seq, move);
     else earlier.sequels.push(violation);
-    for (const topic of spoils?.(violation) ?? []) spoilers.set(topic, move);
+    owners.set(seq, moves.get(seq) ?? move);
+    if (isGrave(violation)) for (const topic of spoils(violation)) spoilers.set(topic, move);
   }
   return [...moves.values()];
 }
@@ -136,7 +142,12 @@ export function correctGame<M extends Mistake, R>(
   if (corrected.length === 0) return null;
   const rest = faultsIn(diagnosis).filter((one) => !corrected.includes(one));
   const isEnough = (others: readonly M[]): boolean => isSound(replay([...corrected, ...others]));
-  const others = isEnough([]) ? [] : smallestSubset(rest, isEnough, MAX_TRIES);
+  let others = isEnough([]) ? [] : smallestSubset(rest, isEnough, MAX_TRIES);
+  // The page says that each of the others would have lost the game, which a search that ran out of tries can't vouch for.
+  for (const one of others.length > 1 ? others.slice(0, MAX_TRIES) : []) {
+    const fewer = others.filter((other) => other !== one);
+    if (isEnough(fewer)) others = fewer;
+  }
   const record = replay([...corrected, ...others]);
   return isSound(record) ? { record, corrected, others } : null;
 }

@@ -1,14 +1,14 @@
 /** Why an army's attack failed although agreement held (SPEC.md, "The cause of a lost army"). */
-import { armyOf, type Seat } from '#shared/engine/game/seats.ts';
+import { armyOf } from '#shared/engine/game/seats.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import { inGameOrder, type Failure, type GradedMoves } from '#shared/engine/replay/diagnosis.ts';
 import { arrivedBy } from '#shared/engine/replay/letter-trails.ts';
-import { valueAt } from '#shared/engine/replay/value-timeline.ts';
 import { isStopped } from '../judge/battle.ts';
+import { samePair } from '../letters.ts';
 import type { GameHeader } from '../play/header.ts';
 import type { IndexedGame } from './ballots.ts';
 import { brokenLinksIn, tracedTo, type BrokenLink } from './links.ts';
-import type { Mistake } from './mistakes.ts';
+import { knownVoters, type Mistake } from './mistakes.ts';
 
 /** `seq` and `seat` are those of the army's final order. */
 export interface LostArmy extends Failure<Mistake>, MoveRef {
@@ -43,7 +43,7 @@ function sourcesOf(
   value: string,
   order: { readonly army: number; readonly seq: number },
 ): readonly BrokenLink[] {
-  const { index, trails, verdict } = game;
+  const { index, trails } = game;
   const news = trails.filter(({ letter }) => letter.kind === 'announce' && letter.value === value);
   const guesses = broken.filter(({ link, slip }) => link === 'proof' && slip.value === value);
   const sources = new Set(guesses.filter(({ slip }) => slip.seq === order.seq));
@@ -53,10 +53,8 @@ function sourcesOf(
   const followed = new Set<number>();
   // The list grows as each announcement leads back to its writer.
   for (const { seat, seq } of believers) {
-    if (hasProof(game, { seat, seq }, value)) {
-      if (verdict.chosen[0]?.value === value) return [];
-      for (const link of falseReportsTo(broken, seat, value)) if (link.slip.seq < seq) sources.add(link);
-    }
+    if (hasRealProof(game, { seat, seq }, value)) return [];
+    for (const link of falseProofOf(game, broken, { seat, seq }, value)) sources.add(link);
     for (const { letter, sent } of news.filter((one) => one.letter.to === seat && arrivedBy(one, seq))) {
       if (followed.has(sent)) continue;
       followed.add(sent);
@@ -69,16 +67,29 @@ function sourcesOf(
   return [...sources].map((one) => (one.link === 'proof' ? { ...one, slip: one.cause } : one));
 }
 
-function hasProof({ index }: IndexedGame, { seat, seq }: MoveRef, value: string): boolean {
-  const mind = index.minds.get(seat);
-  return mind !== undefined && valueAt(mind, seq).known.includes(value);
+/** Whether a player knew of enough acceptances that had really been made. */
+function hasRealProof(game: IndexedGame, believer: MoveRef, value: string): boolean {
+  const { verdict, votes, quorum } = game;
+  return verdict.chosen.some((pair) => {
+    const cast = votes.filter((vote) => samePair(vote, pair) && vote.seq < believer.seq);
+    const real = knownVoters(game, believer, pair).filter((general) => cast.some(({ seat }) => seat === general));
+    return pair.value === value && real.length >= quorum;
+  });
 }
 
-function falseReportsTo(broken: readonly BrokenLink[], seat: Seat, value: string): readonly BrokenLink[] {
-  return broken.filter(
-    ({ link, slip: { letter } }) =>
-      link === 'true-reports' && letter?.kind === 'promise' && letter.to === seat && letter.accepted?.value === value,
-  );
+/** The false reports of a time that had reached a player, and were part of a seeming proof. */
+function falseProofOf(
+  game: IndexedGame,
+  broken: readonly BrokenLink[],
+  believer: MoveRef,
+  value: string,
+): readonly BrokenLink[] {
+  const held = game.trails.filter((trail) => trail.letter.to === believer.seat && arrivedBy(trail, believer.seq));
+  return broken.filter(({ link, slip: { seq, letter } }) => {
+    const report = link === 'true-reports' && letter?.kind === 'promise' ? letter.accepted : null;
+    const isHeld = report?.value === value && held.some(({ sent }) => sent === seq);
+    return isHeld && knownVoters(game, believer, report).length >= game.quorum;
+  });
 }
 
 /** The game ended before every army had its order, and before its time was up. */

@@ -1,15 +1,16 @@
 /** Grades each wrong move in a game of Paxos once, with details from the record. */
-import { acceptorOf, armyOf, proposersOf, type Proposer } from '#shared/engine/game/seats.ts';
+import { acceptorOf, armyOf, proposersOf, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import { gradeMoves, type GradedMoves, type Grading, type WithSequels } from '#shared/engine/replay/diagnosis.ts';
 import { arrivedBy } from '#shared/engine/replay/letter-trails.ts';
-import { countUpTo, valueAt } from '#shared/engine/replay/value-timeline.ts';
+import { countUpTo, valueAt, type ValueTimeline } from '#shared/engine/replay/value-timeline.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import type { Claimed } from '../events.ts';
 import type { Violation } from '../finding.ts';
 import { isRequest, samePair, voteIn, type AcceptLetter, type Letter, type Pair, type Request } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import { isOwnNumber } from '../own-numbers.ts';
+import type { GeneralSnapshot } from '../replay/seat-at.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
 import { MISREPORTS, type RuleId } from '../rules.ts';
 import { promisesHeld, reportsIn, type IndexedGame, type Report } from './ballots.ts';
@@ -46,6 +47,8 @@ export interface Slip extends Violation {
   readonly value?: string | undefined;
   /** What a general had really promised and accepted before the move. */
   readonly owed?: Notebook;
+  /** For a consequence: the seq of the move that had put the notebook wrong. Null if none had. */
+  readonly spoiltAt?: number | null;
   /** The request that a general answered. */
   readonly request?: Request;
   /** How many generals' promises an officer held for the number that they proposed under. */
@@ -65,7 +68,7 @@ export type Mistake = WithSequels<Slip>;
 
 type Field = keyof Notebook;
 
-/** The fields of a general's notebook that breaking each rule may leave wrong. */
+/** The fields of a general's notebook that breaking each rule may leave wrong. Without the record, that is all there is to go by. */
 const SPOILS: Readonly<Partial<Record<RuleId, readonly Field[]>>> = {
   G1: ['promised'],
   G2: ['promised'],
@@ -79,17 +82,23 @@ const SPOILS: Readonly<Partial<Record<RuleId, readonly Field[]>>> = {
 /** The rules that a general breaks in good faith if the notebook's accepted pair is wrong. The others follow from its promise. */
 const FROM_ACCEPTED: readonly RuleId[] = [...MISREPORTS, 'G7', 'G8'];
 
+const fieldBehind = (rule: RuleId): Field => (FROM_ACCEPTED.includes(rule) ? 'accepted' : 'promised');
+
 /** One tap claims a time, announces it and orders the attack. Without the record, only the army is known of each part. */
 const guessOf = ({ by, value }: Slip): string =>
   value === undefined ? `army ${by.replace(/\D+/, '')}` : `${by} ${value}`;
 
 const GRADING: Grading<Slip> = {
-  spoils: (slip) =>
-    slip.severity === 'belief' ? [guessOf(slip)] : (SPOILS[slip.rule] ?? []).map((field) => `${slip.by} ${field}`),
+  spoils(slip) {
+    const { seq, by, rule, root, severity, world } = slip;
+    if (severity === 'belief') return [guessOf(slip)];
+    return [seq, ...(SPOILS[rule] ?? []), ...(world && root ? ['memory'] : [])].map((what) => `${by} ${what}`);
+  },
   follows(slip) {
-    const { by, rule, root, severity } = slip;
+    const { by, rule, root, severity, spoiltAt = fieldBehind(rule) } = slip;
     if (severity === 'belief') return rule === 'O7' ? null : guessOf(slip);
-    return root ? null : `${by} ${FROM_ACCEPTED.includes(rule) ? 'accepted' : 'promised'}`;
+    // Rain also makes a general forget what no notebook holds, such as an older vote.
+    return root ? null : `${by} ${spoiltAt ?? 'memory'}`;
   },
   isSlow: ({ severity, rule }) => severity === 'slow' || rule === 'D3',
 };
@@ -116,6 +125,7 @@ function detailed(game: IndexedGame, violation: Violation): Slip {
         ...violation,
         letter: event.reply ?? undefined,
         ...(pages && { owed: valueAt(pages, event.seq - 1).owed }),
+        ...(pages && !violation.root && { spoiltAt: lastSpoiling(game.verdict, pages, violation) }),
         ...(request && isRequest(request) && { request }),
       };
     }
@@ -130,6 +140,22 @@ function detailed(game: IndexedGame, violation: Violation): Slip {
     default:
       return violation;
   }
+}
+
+/** The last mistake or rain that changed what was written or owed in the field behind a consequence, since it was last right. */
+function lastSpoiling(
+  { violations }: Verdict,
+  pages: ValueTimeline<GeneralSnapshot>,
+  { seq, by, rule }: Violation,
+): number | null {
+  const differs = (one: Notebook, other: Notebook): boolean =>
+    fieldBehind(rule) === 'promised' ? one.promised !== other.promised : !samePair(one.accepted, other.accepted);
+  const isRightAt = (at: number): boolean => !differs(valueAt(pages, at).notebook, valueAt(pages, at).owed);
+  const isChangedAt = (at: number): boolean =>
+    (['notebook', 'owed'] as const).some((side) => differs(valueAt(pages, at - 1)[side], valueAt(pages, at)[side]));
+  const since = pages.seqs.findLast((at) => at < seq && isRightAt(at)) ?? 0;
+  const suspects = violations.filter((one) => one.by === by && one.seq > since && one.seq < seq);
+  return suspects.findLast((one) => one.severity === 'unsafe' && isChangedAt(one.seq))?.seq ?? null;
 }
 
 /** What an officer had to go on when they proposed. */
@@ -151,20 +177,30 @@ function groundsOf(game: IndexedGame, violation: Violation, { from, n }: AcceptL
 }
 
 function unprovenClaim(game: IndexedGame, { by, seq, n, value }: Claimed): UnprovenClaim {
-  const { trails, votes, fort, index } = game;
-  const held = trails
-    .filter((trail) => trail.letter.to === by && arrivedBy(trail, seq) && voteIn(trail.letter)?.value === value)
-    .map(({ letter }) => letter);
+  const { trails, fort } = game;
+  const held = trails.flatMap(
+    (trail) => (trail.letter.to === by && arrivedBy(trail, seq) && voteIn(trail.letter)) || [],
+  );
   const pair = { n, value };
-  const written = held.flatMap((letter) => (samePair(voteIn(letter), pair) ? letter.from : []));
-  const tentmate = index.header.tent === 'shared' ? acceptorOf(armyOf(by)) : null;
-  const watched = votes.filter((vote) => vote.seat === tentmate && vote.seq < seq && samePair(vote, pair));
   return {
     pair,
-    shown: new Set([...written, ...watched.map(({ seat }) => seat)]).size,
-    numbers: [...new Set(held.flatMap((letter) => voteIn(letter)?.n ?? []))].sort((a, b) => a - b),
+    shown: knownVoters(game, { seat: by, seq }, pair).length,
+    numbers: [...new Set(held.flatMap((vote) => (vote.value === value ? vote.n : [])))].sort((a, b) => a - b),
     isRefused: fort !== null && !trails.some(({ letter, sent }) => letter.kind === 'announce' && sent === seq + 1),
   };
+}
+
+/** The generals who had accepted a pair, going by what an officer had read or seen before a move. */
+export function knownVoters(
+  { trails, votes, index }: IndexedGame,
+  { seat, seq }: MoveRef,
+  pair: Pair,
+): readonly Seat[] {
+  const held = trails.filter((trail) => trail.letter.to === seat && arrivedBy(trail, seq));
+  const written = held.flatMap(({ letter }) => (samePair(voteIn(letter), pair) ? letter.from : []));
+  const tentmate = index.header.tent === 'shared' ? acceptorOf(armyOf(seat)) : null;
+  const watched = votes.filter((vote) => vote.seat === tentmate && vote.seq < seq && samePair(vote, pair));
+  return [...new Set([...written, ...watched.map((vote) => vote.seat)])];
 }
 
 /** It takes two letters under one number to break O5 or O6. This finds what the first one said. */

@@ -254,8 +254,9 @@ function choice(game: IndexedGame, pair: ChosenPair): TurningPoint {
   return { type: 'chosen', seq: pair.seq, result: true, ...acceptances(game, pair), before };
 }
 
-function proved({ trails }: IndexedGame, proof: Proof | null): readonly TurningPoint[] {
-  if (proof === null) return [];
+function proved({ trails, verdict }: IndexedGame, proof: Proof | null): readonly TurningPoint[] {
+  // False reports can add up to the proof of a choice that nobody made.
+  if (proof === null || !verdict.chosen.some((one) => samePair(one, proof.pair) && one.seq <= proof.seq)) return [];
   const news = trails
     .filter(({ letter, sent }) => letter.kind === 'announce' && letter.from === proof.officer && sent > proof.seq)
     .filter(({ letter }, i, all) => all.findIndex((one) => armyOf(one.letter.to) === armyOf(letter.to)) === i);

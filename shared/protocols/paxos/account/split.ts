@@ -2,14 +2,7 @@
 import type { RecordEvent } from '#shared/engine/game/record.ts';
 import { smallestSubset } from '#shared/engine/judge/smallest-subset.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
-import {
-  faultsIn,
-  inGameOrder,
-  seqsOf,
-  soleSuspect,
-  type Failure,
-  type GradedMoves,
-} from '#shared/engine/replay/diagnosis.ts';
+import { inGameOrder, seqsOf, soleSuspect, type Failure, type GradedMoves } from '#shared/engine/replay/diagnosis.ts';
 import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
 import type { ChosenPair, Verdict } from '../judge/verdict.ts';
 import { samePair, type Pair } from '../letters.ts';
@@ -43,7 +36,10 @@ export function splitIn({ chosen }: Verdict, game: IndexedGame | null, graded: G
   const [kept] = choices;
   const rival = choices.find(({ value }) => value !== kept?.value);
   if (kept === undefined || rival === undefined) return null;
-  const broken = brokenLinksIn(graded).filter(({ slip }) => slip.seq <= seq && slip.severity === 'unsafe');
+  // An officer who used their own number couldn't know that another had taken it.
+  const broken = brokenLinksIn(graded).filter(
+    ({ slip }) => slip.seq <= seq && slip.severity === 'unsafe' && slip.reuse?.meantFor !== slip.by,
+  );
   const split = { kind: 'split', seq, kept, rival } as const;
   const lineage = game === null ? [] : lineageOf(game, rival, kept);
   const stray = lineage.at(-1);
@@ -55,13 +51,19 @@ export function splitIn({ chosen }: Verdict, game: IndexedGame | null, graded: G
       .filter(isLinkOf(game, proposal, kept))
       .map((one) => (one.link === 'promises-kept' ? { ...one, promised: proposal.n } : one));
   const causesOf = (links: readonly BrokenLink[]) => inGameOrder(links.map(({ cause }) => cause));
+  const between = game.ballots.flatMap(({ n, proposal }) =>
+    proposal !== null && n >= kept.n && n <= rival.n && proposal.value !== kept.value
+      ? (proposalOf(game, { n, value: proposal.value }) ?? [])
+      : [],
+  );
+  const rivals = [...lineage.toReversed(), ...between];
   const suspects = {
     stray: causesOf(linksOf(stray)),
-    lineage: causesOf(lineage.flatMap(linksOf)),
-    all: faultsIn(graded).filter((one) => one.seq <= seq && one.severity === 'unsafe'),
+    rivals: causesOf(rivals.flatMap(linksOf)),
+    all: causesOf(broken),
   };
   const causes = causesAmong(suspects, game, { ...split, choices, stray });
-  return { ...split, stray, ...tracedTo(causes, [...lineage.toReversed().flatMap(linksOf), ...broken]) };
+  return { ...split, stray, ...tracedTo(causes, [...rivals.flatMap(linksOf), ...broken]) };
 }
 
 /** The proposal of a pair, followed by the one whose report led its officer away from the `kept` time, and so on. */
@@ -91,9 +93,11 @@ function isLinkOf(game: IndexedGame, proposal: Proposal, kept: Pair): (link: Bro
   return ({ link, slip: { seq, by, letter, request } }) => {
     if (proposal.n === kept.n) {
       const about = request ?? letter;
-      return (
-        about !== undefined && 'n' in about && about.n === kept.n && ['one-time', 'enough-promises'].includes(link)
-      );
+      const isEither =
+        about?.kind === 'accept'
+          ? samePair(about, kept) || samePair(about, proposal)
+          : about?.kind === 'prepare' && about.n === kept.n;
+      return isEither && ['one-time', 'enough-promises'].includes(link);
     }
     if (link === 'true-reports') return promises.some(({ sent }) => sent === seq);
     if (link !== 'promises-kept') return seq === proposal.seq;
@@ -104,10 +108,10 @@ function isLinkOf(game: IndexedGame, proposal: Proposal, kept: Pair): (link: Bro
 
 /**
  * Of the stray proposal's broken links, takes those that made a difference. If correcting them still leaves the split, it adds the
- * fewest others that it takes, preferably from the rounds that carried the stray time on.
+ * fewest others that it takes, preferably from the other rounds that didn't keep the time.
  */
 function causesAmong(
-  suspects: Readonly<Record<'stray' | 'lineage' | 'all', readonly Mistake[]>>,
+  suspects: Readonly<Record<'stray' | 'rivals' | 'all', readonly Mistake[]>>,
   { index: { header, events } }: IndexedGame,
   split: Pick<Split, 'seq' | 'kept'> & { readonly choices: readonly Pair[]; readonly stray: Pair },
 ): readonly Mistake[] {
@@ -128,11 +132,11 @@ function causesAmong(
   }
 
   const first = [
-    ...smallestSubset(suspects.stray, preventsStraying, tries),
+    ...(preventsStraying(suspects.stray) ? smallestSubset(suspects.stray, preventsStraying, tries) : []),
     ...suspects.stray.slice(0, tries).filter((one) => preventsStraying([one]) || preventsSplit([one])),
   ];
   if (preventsSplit(first)) return inGameOrder(first);
   const isEnough = (more: readonly Mistake[]): boolean => preventsSplit([...first, ...more]);
-  const others = isEnough(suspects.lineage) ? suspects.lineage : suspects.all;
+  const others = isEnough(suspects.rivals) ? suspects.rivals : suspects.all;
   return inGameOrder([...first, ...smallestSubset(others, isEnough, tries)]);
 }

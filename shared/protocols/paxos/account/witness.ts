@@ -108,8 +108,10 @@ function focusOn(game: IndexedGame, failure: Split | LostArmy, links: readonly B
     return [roundOf(game, slip) ?? [], other || []].flat();
   });
   const stray = failure.kind === 'split' ? (failure.stray?.n ?? []) : [];
-  const generals = links.map(({ slip }) => slip.ignored?.seat ?? (slip.by as Seat));
-  return { n: rounds[0], rounds: [...new Set([rounds, stray].flat())], generals };
+  const generals = links.flatMap(({ slip }) => slip.ignored?.seat ?? slip.request?.to ?? []);
+  // An officer may claim a round that nobody began.
+  const played = [...new Set([rounds, stray].flat())].filter((n) => game.ballots.some((one) => one.n === n));
+  return { n: played[0], rounds: played, generals };
 }
 
 /** An announcement or an order names no round, so it goes with its player's last proposal of that time. */

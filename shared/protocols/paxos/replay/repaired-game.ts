@@ -4,9 +4,7 @@ import { isDelivered } from '#shared/engine/game/message-log.ts';
 import { acceptorOf, proposerOf, type Seat } from '#shared/engine/game/seats.ts';
 import { withCorrected } from '#shared/engine/replay/corrected-record.ts';
 import type { Claimed, Ordered, ProtocolEvent } from '../events.ts';
-import { unprovenOrders } from '../judge/battle.ts';
 import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
-import { review } from '../judge/review.ts';
 import { canProve, believedTime } from '../knowledge.ts';
 import { samePair, voteIn } from '../letters.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
@@ -22,11 +20,12 @@ export function repairedGame({ header, events }: SessionRecord, seqs: ReadonlySe
   const repaired = new Map(
     repairGame(header, protocol, findingsAsPlayed(header, protocol), seqs).events.map((one) => [one.seq, one]),
   );
-  const guesses = new Set(unprovenOrders(review(header, protocol).referee).map(({ seq }) => seq));
+  const then = newReferee(header);
   const now = newReferee(header);
   const corrected: ProtocolEvent[] = [];
   for (const event of protocol) {
-    const lostGrounds = event.type === 'ordered' && !guesses.has(event.seq) && !isGrounded(now, event);
+    const lostGrounds = event.type === 'ordered' && isGrounded(then, event) && !isGrounded(now, event);
+    advance(then, event);
     const again = (lostGrounds ? undefined : repaired.get(event.seq)) ?? restated(now, event);
     // Repairing a rain event means leaving it out.
     if (again === null || (isRain(event) && seqs.has(event.seq))) continue;
@@ -45,7 +44,8 @@ function restated(referee: Referee, event: ProtocolEvent): ProtocolEvent | null 
   if (event.type === 'claimed') return restatedClaim(referee, event);
   if (event.type === 'ordered') {
     const value = heardBy(proposerOf(event.army)) ?? heardBy(acceptorOf(event.army));
-    return value === null ? null : { ...event, value };
+    // An army that knows no time gives no order, unless it has an earlier guess to take back.
+    return value === null && !referee.orders.get(event.army)?.value ? null : { ...event, value };
   }
   if (event.type === 'sent' && event.letter.kind === 'announce') {
     const value = heardBy(event.letter.from);

@@ -9,6 +9,7 @@ import { replayPartOf } from '#client/replay/viewer/replay-part.ts';
 import { summaryForRedArmy, countMistakes } from '#client/replay/viewer/summary.ts';
 import OwnVerdict from '#client/game/room/OwnVerdict.svelte';
 import { namedCast } from '#client/ui/words/named-cast.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
 import { randomNight } from '../../../support/random-night.ts';
 import { seedsFrom, shareOf } from '../../../support/seeds.ts';
@@ -167,7 +168,7 @@ describe.each([
     for (const { seed, verdict, account } of games) {
       const name = ({ seq, rule }) => `${seq} ${rule}`;
       const wrong = verdict.violations.filter(({ severity, world }) => !world && /unsafe|belief/.test(severity));
-      const counted = account.mistakes.flatMap((one) => [one, ...one.sequels]);
+      const counted = account.mistakes.flatMap((one) => [one, ...one.sequels.filter(isMistake)]);
       expect(counted.map(name).sort(), seed).toEqual(wrong.map(name).sort());
       expect(new Set(account.mistakes.map(({ seq }) => seq)).size, seed).toBe(account.mistakes.length);
     }
@@ -224,7 +225,7 @@ describe.each([false, true])('random games of the march, with player mistakes: %
         const summary = replay.summary(told, { cast });
         expect(
           told.mistakes
-            .flatMap((one) => [one, ...one.sequels])
+            .flatMap((one) => [one, ...one.sequels.filter(isMistake)])
             .map(name)
             .sort(),
         ).toEqual(wrong.map(name).sort());
