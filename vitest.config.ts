@@ -8,6 +8,9 @@ const files = (...names: readonly string[]): string[] => names.map((name) => `te
 /** These start real servers and programs, or read the built page. */
 const WITH_SERVER = files('server/**/*', 'compat/**/*', 'tools/**/*', 'conformance/two-armies/*');
 
+/** These need Svelte, or a page. */
+const WITH_CLIENT = files('client/**/*', 'conformance/diagnosis/*');
+
 /** Longer than any wait within a test, so that the wait says first what did not come. */
 const LONGEST_MS = 5 * PATIENCE_MS;
 
@@ -26,7 +29,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: files('{shared,conformance}/**/*'),
-          exclude: WITH_SERVER,
+          exclude: [...WITH_SERVER, ...WITH_CLIENT],
           sequence: { groupOrder: 1 },
         },
       },
@@ -48,7 +51,7 @@ export default defineConfig({
         resolve: { conditions: ['browser'] },
         test: {
           name: 'client',
-          include: files('client/**/*'),
+          include: WITH_CLIENT,
           sequence: { groupOrder: 3 },
           environment: './test/client/support/page.ts',
           setupFiles: ['test/client/support/newcomer.ts'],

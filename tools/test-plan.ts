@@ -12,6 +12,7 @@ const RULES = 'conformance/{*,{explore,naive,scenarios,two-armies}/*}';
 /** `npm test`: the referee, and a sample of every other layer. Only folders of cheap tests are listed whole. */
 const QUICK = [
   RULES,
+  'conformance/diagnosis/*',
   'shared/{engine,wire}/**/*',
   'shared/protocols/paxos/{general-rules,officer-rules,scripts/*,march/rules,play/bots,play/help-fog,replay/why,table/table}',
   'shared/protocols/{raft/puzzles,two-phase-commit/{referee,scenes}}',
@@ -38,6 +39,7 @@ const LONG_ONLY = [
 /** The parts of `npm run verify -- --long`. A file belongs to the first part that matches it. */
 const AREAS: Readonly<Record<string, readonly string[]>> = {
   replay: [
+    'conformance/diagnosis/*',
     '{shared/engine,shared/protocols/paxos,client}/replay/**/*',
     '{shared/engine,client/ui}/diagram/*',
     'e2e/{replay*,room-replay,analysis-board,debrief,embed,forts,judge,past-games,player,share,try-again}',
