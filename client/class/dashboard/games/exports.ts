@@ -42,7 +42,6 @@ export function actsCsv(
     protocols,
     games.map(({ game, text, verdict, players }) => {
       const read = readRecord(protocols, text);
-      // eslint-disable-next-line no-restricted-properties -- The file's documented columns list the judge's own findings.
       const rows = read.ok ? judgedActRows(read.record, verdict) : [];
       const kept =
         only === null || game.section !== undefined
