@@ -125,7 +125,8 @@ export function summaryPhrases<L extends Letter>(account: Account, reader: Reade
   ): Pick<GameSummary, 'stars' | 'charges' | 'catches'> {
     const { stars, mistakes, slowMoves, safeMoves, rain, won, catches } = account;
     const wrong = chargesOf('mistake', mistakes as readonly M[], say);
-    const named = [...new Set(wrong.map(({ words }) => words))];
+    // The ending tells the causes beside the stars.
+    const named = [...new Set(wrong.flatMap(({ words, isBlamed }) => (isBlamed ? [] : words)))];
     const isLucky = won && account.failure === null && mistakes.some(({ severity }) => severity === 'unsafe');
     const unclean = [
       m.dawn_sentence({ words: m.verdict_mistakes({ count: mistakes.length }) }),

@@ -96,7 +96,7 @@ describe('agreement broken by several false reports', () => {
       'Bo had accepted #1 06:00, but reported “nothing” to #2.',
       expect.stringMatching(/^A promise must truly report/),
     ]);
-    expect(misses.clean).toMatch(/^2 mistakes\. Al had accepted #1.* Bo had accepted #1/);
+    expect(misses.clean).toBe('2 mistakes.');
     expect(points.slice(2, 4)).toEqual(
       ['Al', 'Bo'].map((who) => `${who} had accepted #1 06:00, but reported “nothing” to #2.`),
     );
@@ -163,9 +163,7 @@ describe('the explanation of the result', () => {
       'Pia proposed #2 07:00.',
       '#2 07:00 was chosen too, although 06:00 already had been!',
     ]);
-    expect(misses.clean).toEqual(
-      expect.stringMatching(/^2 mistakes\. Al promised #1 without writing it down.* Bo had accepted #1/),
-    );
+    expect(misses.clean).toBe('2 mistakes. Al promised #1 without writing it down.');
     expect(credits).toEqual({});
   });
 
@@ -410,7 +408,7 @@ describe('the result of a two-phase commit game', () => {
     const events = record.events.map((event) => (isYes(event) ? { ...event, notebook: { state: 'working' } } : event));
     const { cause, misses } = tell({ ...record, events });
     expect(cause.slice(1, -1)).toEqual(['Bo said yes, and then aborted without being told to.']);
-    expect(misses.clean).toMatch(/^2 mistakes\. Al sent “yes” with .* Bo said yes, and then aborted/);
+    expect(misses.clean).toMatch(/^2 mistakes\. Al sent “yes” with [^.]*\.$/);
   });
 });
 
