@@ -43,6 +43,7 @@ export async function introduce(driver: Driver, step: StepOf<'work'>, request: s
   }
   const isInUse = driver.term.devicesOf(name).length > 0;
   const isNamesake = isInUse && step.namesake === true;
+  if (isNamesake) driver.needsNewName();
   const answer = await send({ name, ...(isInUse && (isNamesake ? { namesake: true } : { returning: true })) });
   driver.tokens.set(device, answer.token);
   driver.note({ type: 'typed', device, student: isNamesake ? await driver.newName() : name });
@@ -79,6 +80,7 @@ export async function guessPin(driver: Driver, { device }: StepOf<'wrong-pin'>):
 
 /** An unknown device becomes another student, unless it has handed in work. */
 export async function sayNamesake(driver: Driver, { device }: StepOf<'namesake'>): Promise<void> {
+  driver.needsNewName();
   await driver.ask('namesake', { token: driver.tokenOf(device) });
   const { term } = driver;
   const speaker = term.devices.get(device);

@@ -67,6 +67,11 @@ export class Driver {
     return rows.find((row) => row.name === name)?.record ?? skip();
   }
 
+  /** The server gives out "Ana (2)" again once that student has been merged away, but the model tells students apart by name. */
+  needsNewName(): void {
+    if (this.term.students.entries().some(([name, { mergedInto }]) => mergedInto && name.endsWith(')'))) skip();
+  }
+
   /** The name that the server has just given to a new student. */
   async newName(): Promise<string> {
     const { students } = this.term;

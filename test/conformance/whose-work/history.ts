@@ -59,6 +59,8 @@ export interface Student {
   isListed?: boolean;
   section?: string | null;
   mergedInto?: string;
+  /** The device of which the student was made, when it was taken from another. */
+  madeOf?: Device;
   readonly extensions: Map<string, number>;
   readonly settled: Map<string, Settlement>;
 }
@@ -272,7 +274,7 @@ function move(term: Term, device: Device, student: string, at: number): void {
   const isNew = !term.students.has(student);
   // A name's first device was first seen when the student was, unless the first roster has put that at the start.
   const since = device.isFirst ? term.students.get(device.student).since : device.since;
-  if (isNew) enrol(term, student, since === 0 ? at : since);
+  if (isNew) enrol(term, student, since === 0 ? at : since).madeOf = device;
   for (const work of term.workOn(device)) {
     const homework = term.homework.get(work.column);
     const given = isNew && work.trust !== 'unknown' && homework?.practice?.[work.handedInAs];
@@ -299,7 +301,8 @@ function giveBack(term: Term, name: string): void {
 /** The record on the roster takes in the other, and else the one from which the other was taken. */
 function merge(term: Term, from: string, into: string): void {
   const gone = term.students.get(from);
-  const origin = term.devices.values().find(({ student }) => student === into)?.taken?.student;
+  const { madeOf } = term.students.get(into);
+  const origin = madeOf?.student === into ? madeOf.taken?.student : undefined;
   const isReturn = !term.students.get(into).isListed && origin !== undefined && term.ownerOf(origin) === from;
   if (gone.isListed || isReturn) return merge(term, into, from);
   const kept = enrol(term, into, gone.since);

@@ -114,6 +114,7 @@ export async function discard(driver: Driver, { device }: StepOf<'discard'>): Pr
 
 export async function move(driver: Driver, { device, to }: StepOf<'move'>): Promise<void> {
   const from = await typedDevice(driver, device);
+  if (to === undefined) driver.needsNewName();
   await driver.rule({ type: 'move-work', ...from, to: to && (await driver.recordOf(to)) });
   driver.note({ type: 'moved', device, student: to ?? (await driver.newName()), isTaken: true });
 }
