@@ -200,7 +200,7 @@ test('an officer who ignores the highest report is warned, insists, breaks agree
   await expect(dawnOn(third.page)).toContainText(`Olga ${blame}`);
   await expect(first.page.getByRole('link', { name: 'Retry my mistakes' })).toBeVisible();
   await first.button('What if the rule had been kept?').click();
-  await expect(dawnOn(first.page)).toContainText('Then no second attack time is chosen.');
+  await expect(dawnOn(first.page)).toContainText('Then only 07:00 is chosen.');
   await third.button('Replay the game').click();
   await expect(third.button(/^What if Olga had proposed #3.07:00/)).toBeVisible();
 });

@@ -74,6 +74,17 @@ describe('the causes of a split', () => {
     expect(named(explained(story).account.failure?.causes)).toEqual(['P2 O1']);
   });
 
+  test('include a broken promise that a hasty officer should have waited for', () => {
+    const story = new Story();
+    story.voted('P1', 'A1', 1, SIX);
+    story.promised('P2', 'A3', 2);
+    story.voted('P2', 'A3', 2, NOON);
+    story.promised('P2', 'A2', 2);
+    story.answer(story.accept('P1', 'A2', 1, SIX), book(2, pair(1, SIX)), 'accepted');
+    story.voted('P2', 'A2', 2, NOON);
+    expect(named(explained(story).account.failure?.causes)).toEqual(['P2 O1', 'A2 G3']);
+  });
+
   test('leave out a third proposal under the same number, which nobody accepted', () => {
     const story = chosen();
     story.accept('P3', 'A3', 1, '07:00');

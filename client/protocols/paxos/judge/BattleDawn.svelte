@@ -117,7 +117,7 @@
   const words = $derived.by(() => {
     if (shot?.type === 'moral') return moral;
     if (shot !== undefined) return revealShotWords(shot, dawn, summary.battle, predictions.length > 0, telling);
-    return beat?.words ?? (whatIf ? whatIfAnswerWords(whatIf) : takeaway);
+    return beat?.words ?? (whatIf ? whatIfAnswerWords(whatIf, telling) : takeaway);
   });
 
   const turning = $derived.by(() => {

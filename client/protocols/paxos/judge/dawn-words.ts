@@ -153,21 +153,30 @@ function courseCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnC
     const words = sentences([mistakeWords(one, telling), won && m.dawn_harmless()]);
     return { stage: 'moves', words, n: one.letter && 'n' in one.letter ? one.letter.n : one.claim?.pair.n };
   });
+  const [lucky] = won ? mistakes : [];
+  const delays = slowMoves
+    .slice(0, 1)
+    .map((one): DawnCaption => ({ stage: 'moves', words: slowWords(one, telling), n: one.request?.n }));
   const guessers = dawn.armies.filter(({ source }) => source === 'guess');
   const guesses = guessers.length > 0 && telling.cast.sentence(m.dawn_army_guessed({ armies: armiesWords(guessers) }));
   const isBlameless = !won && account.isStopped !== true && mistakes.length + slowMoves.length === 0;
   return [
     { stage: 'strike', words: strikeWords(dawn, telling), n: dawn.strike?.n },
     ...sorties,
+    ...delays,
     { stage: 'choice', words: choiceWords(dawn, telling), n: chosen[0]?.n },
     ...(stalls.length > 0
       ? stalls
       : [{ stage: 'moves', words: savingWords(dawn, telling), n: dawn.carry?.into } as const]),
     ...slips.filter((one) => slips.find(({ words }) => words === one.words) === one),
+    { stage: 'moves', words: lucky ? ruleWords(lucky.rule, 'why') : '' },
     { stage: 'orders', words: won && isSequel(dawn) ? '' : sentences([newsWords(dawn.armies, telling), guesses]) },
     { stage: 'orders', words: isBlameless ? m.dawn_nobody_erred() : '' },
   ];
 }
+
+const slowWords = (move: Mistake, telling: Narration): string =>
+  sentences([mistakeWords(move, telling), m.dawn_slow()]);
 
 /** Correct players can fall short too, when letters are lost or time runs out. */
 function stallCaptionsOf(telling: Narration): readonly DawnCaption[] {
@@ -276,6 +285,8 @@ export function dawnTakeawayWords(
   if (!account.won || value === undefined || account.ending === 'most') return summary.cause[0] ?? '';
   const mistake = part.mistake ?? account.mistakes[0];
   if (mistake !== undefined) return sentences([mistakeWords(mistake, telling), m.dawn_harmless()]);
+  const [slow] = account.slowMoves;
+  if (slow !== undefined) return slowWords(slow, telling);
   if (account.isStory && unaware !== null)
     return m.dawn_unaware({ who: who(unaware.seat, unaware.seq), held: unaware.pair.value, value });
   // A player whom the referee has stopped isn't praised for what they then did instead.
@@ -318,15 +329,16 @@ export function questionWords(whatIf: AlternativeGame): string {
     : m.what_if_corrected({ count: corrected.length + others.length });
 }
 
-export function whatIfAnswerWords(whatIf: AlternativeGame): string {
+export function whatIfAnswerWords(whatIf: AlternativeGame, { who, cast }: Narration): string {
   if (whatIf.type !== 'corrected') return m.what_if_alone(whatIf);
   const { corrected, others } = whatIf;
   const [first] = corrected;
   const isGuess = first?.severity === 'belief';
+  const culprits = [...new Set(others.map(({ by, seq }) => who(by, seq)))];
   return sentences([
     first !== undefined && !first.world && !isGuess && ruleWords(first.rule, 'right'),
-    isGuess ? m.what_if_waited() : m.what_if_held(),
-    others.length > 0 && m.what_if_others({ count: others.length }),
+    isGuess ? m.what_if_waited() : m.what_if_held(whatIf),
+    others.length > 0 && cast.sentence(m.what_if_others({ count: others.length, who: listed(culprits) })),
   ]);
 }
 

@@ -59,6 +59,7 @@ function officerWords(slip: Slip, who: string, telling: Narration): string | nul
   if (switched !== undefined) return m.dawn_slip_switched({ who, ...switched });
   if (reuse !== undefined) {
     const first = telling.who(reuse.first.seat, reuse.first.seq);
+    if (reuse.meantFor === slip.by) return m.slip_number_taken({ who, n: reuse.n, first });
     return m.dawn_slip_reused({ who, n: reuse.n, first, owner: telling.who(reuse.meantFor, slip.seq) });
   }
   if (value === undefined) return null;

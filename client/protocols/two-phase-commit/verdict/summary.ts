@@ -11,7 +11,7 @@ import { headlineTone, type SummaryBeat, type Reader, type GameSummary } from '#
 import { summaryPhrases, type SummaryPhrases } from '#client/replay/viewer/voice.ts';
 import { messageFor } from '#client/ui/words/by-id.ts';
 import { kindWords } from '../words.ts';
-import { breakWords, mistakeWords, sequelWords, splitWords } from './mistake-words.ts';
+import { breakWords, faultReasonWords, mistakeWords, sequelWords, splitWords } from './mistake-words.ts';
 
 const seatsIn = ({ decided }: Account): readonly Seat[] => Object.keys(decided) as Seat[];
 
@@ -42,7 +42,7 @@ export function summaryOf(account: Account, reader: Reader): GameSummary {
     headline: { words, won, ...headlineTone(account, won) },
     won,
     outcome: words,
-    cause: causeWords(account, voice),
+    cause: [...causeWords(account, voice), ...luckWords(account, voice)],
     beats: account.points.map((point) => ({ ...point, ...captionOf(point, voice) })),
     charge: chargeWords(account, voice),
     battle: battleOf(account),
@@ -114,13 +114,27 @@ function causeWords(account: Account, voice: SummaryPhrases<Letter>): readonly s
       ];
       return [
         decided[OFFICER] ? m.tpc_story_untold() : m.tpc_story_no_decision(),
-        ...(hitch ? hitches : left),
+        ...(hitch ? hitches : [...raidWords(account, voice), ...left]),
         ...conductWords(account, voice),
       ];
     }
     case 'broken':
       return failure === null ? [] : splitWords(failure, voice);
   }
+}
+
+/** The first raid on the officer and on each general who never decided. */
+function raidWords({ points, decided }: Account, { raided }: SummaryPhrases<Letter>): readonly string[] {
+  const raids = points.flatMap((point) =>
+    point.type === 'raid' && (point.seat === OFFICER || !decided[point.seat]) ? raided(point.seat, point.seq) : [],
+  );
+  return [...new Set(raids)];
+}
+
+/** A mistake that split nobody, and why its rule exists. */
+function luckWords({ mistakes: [first], failure }: Account, voice: SummaryPhrases<Letter>): readonly string[] {
+  if (first === undefined || failure !== null) return [];
+  return [mistakeWords(first, voice), m.tpc_story_lucky(), faultReasonWords(first, null)];
 }
 
 /** What the players' own moves had to do with a game that has no result. */

@@ -90,6 +90,11 @@ function proposalOf({ trails }: IndexedGame, pair: Pair): Proposal | undefined {
 /** Selects the links that should have kept this proposal from having another time than `kept`. */
 function isLinkOf(game: IndexedGame, proposal: Proposal, kept: Pair): (link: BrokenLink) => boolean {
   const promises = promisesHeld(game, proposal, proposal.n);
+  // A hasty officer's round would have relied on whichever promises came next.
+  const reliedOn =
+    promises.length >= game.quorum
+      ? promises
+      : game.trails.filter(({ letter }) => letter.kind === 'promise' && letter.n === proposal.n);
   return ({ link, slip: { seq, by, letter, request } }) => {
     if (proposal.n === kept.n) {
       const about = request ?? letter;
@@ -102,7 +107,7 @@ function isLinkOf(game: IndexedGame, proposal: Proposal, kept: Pair): (link: Bro
     if (link === 'true-reports') return promises.some(({ sent }) => sent === seq);
     if (link !== 'promises-kept') return seq === proposal.seq;
     const isKept = request?.kind === 'accept' && samePair(request, kept);
-    return isKept && promises.some((promise) => promise.letter.from === by && promise.sent < seq);
+    return isKept && reliedOn.some((promise) => promise.letter.from === by && promise.sent < seq);
   };
 }
 

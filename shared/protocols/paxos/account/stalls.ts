@@ -66,7 +66,21 @@ export function whyUndecided(game: IndexedGame): readonly StallReason[] {
   // At a fort, the highest number is often a late rescue attempt, so first explain why the fort's first officer stalled.
   const first = game.tonight.findLast(({ officer }) => officer === game.tonight[0]?.officer) ?? highest;
   const earlier = game.fort !== null && first !== highest ? stallsOf(game, first).slice(0, 1) : [];
-  return [...(outbid.length > 1 ? [duel] : earlier), ...stallsOf(game, highest)].slice(0, 2);
+  const wasted = wastedMajority(game, highest);
+  const last = stallsOf(game, highest);
+  return [...(outbid.length > 1 ? [duel] : wasted.length > 0 ? [] : earlier), ...wasted, ...last].slice(0, 2);
+}
+
+/** An earlier round whose officer had the promises and the time to propose, and hadn't moved on. */
+function wastedMajority(game: IndexedGame, highest: Ballot): readonly StallReason[] {
+  const hasMovedOn = ({ officer, n }: Ballot, seq: number): boolean =>
+    game.tonight.some((one) => one.officer === officer && one.seq < seq && one.n > n);
+  return game.tonight
+    .filter((ballot) => ballot !== highest && ballot.proposal === null && ballot.promises.length >= game.quorum)
+    .flatMap((ballot) =>
+      stallsOf(game, ballot).filter(({ type, seq }) => type === 'unproposed' && !hasMovedOn(ballot, seq)),
+    )
+    .slice(0, 1);
 }
 
 function stallsOf(game: IndexedGame, ballot: Ballot): readonly StallReason[] {
@@ -102,10 +116,11 @@ export function isLastMinute({ index: { events }, fort }: IndexedGame, seq: numb
   return (end?.at ?? 0) - (events.find((event) => event.seq === seq)?.at ?? 0) < TIME_TO_ACT_MS;
 }
 
-/** Tonight's letters between these seats that were captured, or destroyed by a raid before they were answered. */
+/** The letters of an officer's last round tonight that were captured, or destroyed by a raid before they were answered. */
 function lossesBetween({ tonight }: IndexedGame, officer: Seat, general?: Seat): readonly FailedLetter<Letter>[] {
   return tonight
     .filter((ballot) => ballot.officer === officer)
+    .slice(-1)
     .flatMap(({ trails }) =>
       trails
         .filter(({ letter }) => letter.from === officer && letter.to === (general ?? letter.to))

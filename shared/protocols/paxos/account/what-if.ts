@@ -1,6 +1,7 @@
 /** One player's part in a finished game, and an alternative game that shows what depended on it. */
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { causesIn, type CorrectedGame } from '#shared/engine/replay/diagnosis.ts';
+import { judgeRecord } from '../judge/judge.ts';
 import type { SessionRecord } from '../play/record.ts';
 import type { Account } from './account.ts';
 import type { IndexedGame } from './ballots.ts';
@@ -15,7 +16,7 @@ import { keyMoveIn, loneAttackRisk, type CoachingHistory, type KeyMove } from '.
  *  tempted    a right move is replaced by the tempting wrong one
  */
 export type AlternativeGame = { readonly record: SessionRecord } & (
-  | ({ readonly type: 'corrected' } & CorrectedGame<Mistake>)
+  | ({ readonly type: 'corrected'; readonly value: string } & CorrectedGame<Mistake>)
   | ({ readonly type: 'unlucky' } & LoneAttack)
   | ({ readonly type: 'tempted'; readonly move: KeyMove } & LoneAttack)
 );
@@ -45,7 +46,8 @@ export function playerDebriefOf(game: IndexedGame, account: Account, reader: Deb
     null;
   if (causes.length > 0 || seat === null) {
     const corrected = correctedGameOf(record, account);
-    return { mistake, move: null, whatIf: corrected && { type: 'corrected', ...corrected } };
+    const value = (corrected && judgeRecord(corrected.record).chosen[0]?.value) ?? '';
+    return { mistake, move: null, whatIf: corrected && { type: 'corrected', value, ...corrected } };
   }
   if (mistake !== null) {
     // A claim without proof can do harm only once it is announced.

@@ -52,7 +52,7 @@ function tell(
     rest: said(words.dawnTakeawayWords(dawn, part, summary, telling)),
     untold: said(words.untoldMistakeWords(part, words.dawnTakeawayWords(dawn, part, summary, telling), telling)),
     sources: dawn.armies.map((army) => words.orderSourceWords(army, telling).replaceAll('\u00a0', ' ')),
-    whatIf: whatIf && [words.questionWords(whatIf), words.whatIfAnswerWords(whatIf)].map(said),
+    whatIf: whatIf && [words.questionWords(whatIf), words.whatIfAnswerWords(whatIf, telling)].map(said),
   };
 }
 
@@ -164,7 +164,7 @@ describe('the explanation of a battle that goes wrong', () => {
     ]);
     expect(whatIf).toEqual([
       'What if the rule had been kept?',
-      'Use the reported time with the highest number. Then no second attack time is chosen.',
+      'Use the reported time with the highest number. Then only 06:00 is chosen.',
     ]);
     expect(table.map(({ verdict, broke }) => [verdict, broke])).toEqual([
       ['chosen', undefined],

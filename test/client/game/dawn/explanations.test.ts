@@ -47,7 +47,9 @@ function explanationOf([name, record]) {
     said(summary.headline.words),
     said(words.dawnTakeawayWords(dawn, part, summary, telling)),
     ...words.dawnCaptionsOf(dawn, telling).map((step, i) => `  ${i + 1}. ${said(step.words)} [${pictureWords(step)}]`),
-    ...(corrected ? [words.questionWords(part.whatIf), words.whatIfAnswerWords(part.whatIf), corrected].map(said) : []),
+    ...(corrected
+      ? [words.questionWords(part.whatIf), words.whatIfAnswerWords(part.whatIf, telling), corrected].map(said)
+      : []),
     '',
   ].join('\n');
 }
