@@ -3,8 +3,8 @@ import type { Difference } from './replay.ts';
 import { isWithdrawnField } from './withdrawn.ts';
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 
-/** `wire` is the first visit, and `stored` the return visit. */
-type Check = 'wire' | 'stored' | 'exports' | 'progress';
+/** `wire` is the first visit, and `stored` the return visit. `backup` is the same visit to a restored backup. */
+type Check = 'wire' | 'stored' | 'backup' | 'exports' | 'progress';
 
 interface KnownDifference {
   readonly checks: readonly Check[];
@@ -35,6 +35,12 @@ const LADDER_ROOM: KnownDifference = {
   checks: ['stored'],
   at: /^tao enter: (answer\.room|views\.tao\.\w+)\.(mission|nextGame)$/,
   reason: 'A room that was between two missions of the ladder offers another single game.',
+};
+
+const BACKUP_STANDS_STILL: KnownDifference = {
+  checks: ['backup'],
+  at: /: views\.marshal\.\w+\.(counting|countables|marking\.changes)|^marshal (gradebook|marks): /,
+  reason: "The day since the backup isn't spent on its meeting's only step, which is then too short to count.",
 };
 
 const TYPED_NAMES_MARKS: KnownDifference = {
@@ -130,7 +136,16 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
     TYPED_NAMES_MARKS,
   ],
   '0.9.0': [OTHERS_EXTENSION, KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.8.0': [OTHERS_EXTENSION, KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.8.0': [
+    BACKUP_STANDS_STILL,
+    OTHERS_EXTENSION,
+    KEPT_FOR_GOOD,
+    ONE_RULE,
+    ONLY_PLAYED,
+    TRUE_BREAKDOWN,
+    LADDER_ROOM,
+    TYPED_NAMES_MARKS,
+  ],
   '0.7.0': [OTHERS_EXTENSION, KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.6.0': [OTHERS_EXTENSION, KEPT_FOR_GOOD, ONE_RULE, LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.5.0': [
@@ -164,7 +179,8 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
 
 /** Lists the differences that are not known, and the known ones that no longer occur. */
 export function unexplained(release: string, check: Check, found: readonly Difference[]): readonly string[] {
-  const known = (KNOWN[release] ?? []).filter(({ checks }) => checks.includes(check));
+  const applies = (one: Check): boolean => one === check || (one === 'stored' && check === 'backup');
+  const known = (KNOWN[release] ?? []).filter(({ checks }) => checks.some(applies));
   const stale = known.filter((entry) => !found.some((one) => entry.at.test(one.at)));
   return [
     ...found.filter((one) => !isWithdrawnField(one) && !known.some((entry) => entry.at.test(one.at))).map(describe),

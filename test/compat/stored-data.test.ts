@@ -63,10 +63,10 @@ describe.each(RELEASES.map((one) => [one.number, one] as const))('release %s', (
   const fixture = (file: string) => path.join(release.folder, file);
 
   /** Old tokens and links show the same rooms, games and class, and a paused game can be finished. */
-  async function expectStoredData(opened: Store | string): Promise<void> {
+  async function expectStoredData(opened: Store | string, check: 'stored' | 'backup' = 'stored'): Promise<void> {
     if (typeof opened === 'string') throw new Error(opened);
     const replayed = await replay(release, returnVisit, { store: () => opened, start: RETURN_VISIT });
-    expect(unexplained(number, 'stored', replayed.differences)).toEqual([]);
+    expect(unexplained(number, check, replayed.differences)).toEqual([]);
 
     useEnglishBrowser();
     if (release.sheets) expect(sheetsCsv(PROTOCOLS, answerIn(replayed.steps, 'sheets').sheets)).toBe(release.sheets);
@@ -187,7 +187,7 @@ describe.each(RELEASES.map((one) => [one.number, one] as const))('release %s', (
     test('its backup restores with nothing lost', async () => {
       const folder = temporaryFolder();
       expect(restoreBackup(folder, fixture('backup.db'))).toEqual({ before: null });
-      await expectStoredData(await openFolder(folder));
+      await expectStoredData(await openFolder(folder), 'backup');
     });
   }
 
