@@ -99,8 +99,14 @@ function tricksAt(game: IndexedGame, fort: number, seat: Proposer, until: number
     return enough === undefined ? !isLastMinute(game, first.sent) : stalled(first.sent, enough.sent);
   }
   // A leader works through a long letter's forts in turn, so a proposal that came late is no sign of treason.
-  const satOnPromises = ({ promises }: Ballot): boolean =>
-    promises.length >= quorum && stalled(Math.max(...promises.map(({ arrived = 0 }) => arrived)));
+  function satOnPromises({ trails }: Ballot): boolean {
+    const promises = trails.filter(({ letter, arrived }) => letter.kind === 'promise' && arrived !== undefined);
+    return promises.some(({ arrived: now = 0 }) => {
+      const raid = index.events.findLast((one) => one.type === 'crashed' && one.seat === seat && one.seq < now);
+      const held = promises.filter(({ arrived = 0 }) => arrived > (raid?.seq ?? 0) && arrived <= now);
+      return new Set(held.map(({ letter }) => letter.from)).size >= quorum && stalled(now);
+    });
+  }
   const proof = verdict.knows[seat];
   // Matching reports are a proof too, but the desk then asks for a proposal. So only a proof by acceptances counts as withheld.
   const isAccepted = !!proof && (own.findLast(({ seq }) => seq < proof.seq)?.proposal?.seq ?? Infinity) < proof.seq;

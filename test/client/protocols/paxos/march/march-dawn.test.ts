@@ -312,6 +312,16 @@ test('a turncoat who stalls on matching reports is charged with sitting on promi
   expect(night.dawn().treason.tricks.flatMap(({ fort, type }) => (fort === 4 ? type : []))).toEqual(['promises']);
 });
 
+test('a turncoat whose promises a raid has burnt is charged with sitting on the next ones', () => {
+  const raids = [{ seat: 'P2', at: 12_000, until: 14_000 }];
+  const night = nightAt(4, 'turncoat', { turncoat: { seat: 'P2', at: 500 }, raids });
+  night.ask('P2', 23, LEFT);
+  night.wait(10_000);
+  night.ask('P2', 23, LEFT);
+  night.wait(30_000);
+  expect(night.dawn().treason.tricks.flatMap(({ fort, type }) => (fort === 4 ? type : []))).toContain('promises');
+});
+
 test('a turncoat who asks again after being accepted is charged with withholding the order, not promises', () => {
   const night = nightAt(4, 'turncoat', { turncoat: { seat: 'P2', at: 500 } });
   night.ask('P2', 20, LEFT);
