@@ -85,6 +85,15 @@ describe('the causes of a split', () => {
     expect(named(explained(story).account.failure?.causes)).toEqual(['P2 O1', 'A2 G3']);
   });
 
+  test('include a hidden vote that would have misled a hasty officer who had waited', () => {
+    const story = chosen();
+    story.answer(story.prepare('P2', 'A2', 2), book(2, pair(1, SIX)), { promise: null });
+    story.voted('P2', 'A2', 2, NOON);
+    story.promised('P2', 'A3', 2);
+    story.voted('P2', 'A3', 2, NOON);
+    expect(named(explained(story).account.failure?.causes)).toEqual(['A2 G4', 'P2 O1']);
+  });
+
   test('leave out a third proposal under the same number, which nobody accepted', () => {
     const story = chosen();
     story.accept('P3', 'A3', 1, '07:00');

@@ -41,9 +41,28 @@ export function* splitStatements(facts: Facts, split: Split): Statements {
       const mended = without([...rest, cause]);
       return [isSplit, isStrayed].some((happens) => happens(left) && !happens(mended));
     });
-    yield ['Each cause made a difference to the split or the stray time', hasPart, cause.seq];
+    const hid =
+      links.some((one) => one.cause === cause && one.link === 'true-reports') && isWaitingNoHelp(facts, split);
+    yield ['Each cause made a difference to the split or the stray time', hasPart || hid, cause.seq];
   }
   for (const link of links) yield* linkStatements(facts, split, link);
+}
+
+/** Whether the stray proposal was hasty, and a majority then promised without reporting anything against its time. */
+function isWaitingNoHelp(facts: Facts, { stray, seq }: Split): boolean {
+  if (stray === null) return false;
+  const promisesBefore = (until: number) =>
+    arrivalsAt(facts.before(until), stray.seat)
+      .filter((letter) => letter.kind === 'promise')
+      .filter(({ n }) => n === stray.n);
+  const areEnough = (promises: readonly { from: string }[]): boolean =>
+    new Set(promises.map(({ from }) => from)).size >= facts.quorum;
+  const awaited = promisesBefore(seq);
+  const forStray = awaited.flatMap(({ accepted }) => (accepted?.value === stray.value ? accepted.n : []));
+  const highest = Math.max(0, ...forStray);
+  return (
+    !areEnough(promisesBefore(stray.seq)) && areEnough(awaited.filter(({ accepted }) => (accepted?.n ?? 0) <= highest))
+  );
 }
 
 const subsetsOf = <T>(all: readonly T[]): readonly (readonly T[])[] =>

@@ -337,8 +337,8 @@ export function whatIfAnswerWords(whatIf: AlternativeGame, { who, cast }: Narrat
   const culprits = [...new Set(others.map(({ by, seq }) => who(by, seq)))];
   return sentences([
     first !== undefined && !first.world && !isGuess && ruleWords(first.rule, 'right'),
-    isGuess ? m.what_if_waited() : m.what_if_held(whatIf),
     others.length > 0 && cast.sentence(m.what_if_others({ count: others.length, who: listed(culprits) })),
+    isGuess ? m.what_if_waited() : m.what_if_held(whatIf),
   ]);
 }
 

@@ -47,7 +47,7 @@ function generalWords({ rule, seq, owed, request, letter }: Slip, who: string, {
     case 'G11':
       return m.slip_promised_twice({ who, n });
     case 'L1':
-      return m.slip_refused({ who, n });
+      return (request.kind === 'prepare' ? m.slip_refused_prepare : m.slip_refused_accept)({ who, n });
     default:
       return null;
   }

@@ -1,5 +1,6 @@
 /** Why two times were chosen: the place at which the proof of Paxos's safety first fails (SPEC.md, "The cause of a split"). */
 import type { RecordEvent } from '#shared/engine/game/record.ts';
+import { armyOf } from '#shared/engine/game/seats.ts';
 import { smallestSubset } from '#shared/engine/judge/smallest-subset.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import { inGameOrder, seqsOf, soleSuspect, type Failure, type GradedMoves } from '#shared/engine/replay/diagnosis.ts';
@@ -8,6 +9,7 @@ import type { ChosenPair, Verdict } from '../judge/verdict.ts';
 import { samePair, type Pair } from '../letters.ts';
 import { isProtocolEvent } from '../play/record.ts';
 import type { Referee } from '../referee.ts';
+import { allowsValue, valuesAllowedBy } from '../safe-values.ts';
 import { promisesHeld, reportsIn, type IndexedGame } from './ballots.ts';
 import { brokenLinksIn, tracedTo, type BrokenLink } from './links.ts';
 import type { Mistake } from './mistakes.ts';
@@ -58,6 +60,7 @@ export function splitIn({ chosen }: Verdict, game: IndexedGame | null, graded: G
   );
   const rivals = [...lineage.toReversed(), ...between];
   const suspects = {
+    hidden: causesOf(linksOf(stray).filter((one) => isHiddenFromHasty(game, one, { ...split, stray }))),
     stray: causesOf(linksOf(stray)),
     rivals: causesOf(rivals.flatMap(linksOf)),
     all: causesOf(broken),
@@ -111,12 +114,25 @@ function isLinkOf(game: IndexedGame, proposal: Proposal, kept: Pair): (link: Bro
   };
 }
 
+/** Whether a general hid the kept time from a hasty officer, whom waiting for a majority then wouldn't have saved. */
+function isHiddenFromHasty(
+  game: IndexedGame,
+  { link, slip }: BrokenLink,
+  { seq, kept, stray }: Pick<Split, 'seq' | 'kept'> & { readonly stray: Proposal },
+): boolean {
+  if (link !== 'true-reports' || slip.owed?.accepted?.value !== kept.value) return false;
+  const awaited = promisesHeld(game, { ...stray, seq }, stray.n);
+  const reports = new Map(awaited.map(({ letter }) => [armyOf(letter.from), letter.accepted]));
+  const isHasty = promisesHeld(game, stray, stray.n).length < game.quorum;
+  return isHasty && allowsValue(valuesAllowedBy(reports, game.quorum), stray.value);
+}
+
 /**
  * Of the stray proposal's broken links, takes those that made a difference. If correcting them still leaves the split, it adds the
  * fewest others that it takes, preferably from the other rounds that didn't keep the time.
  */
 function causesAmong(
-  suspects: Readonly<Record<'stray' | 'rivals' | 'all', readonly Mistake[]>>,
+  suspects: Readonly<Record<'hidden' | 'stray' | 'rivals' | 'all', readonly Mistake[]>>,
   { index: { header, events } }: IndexedGame,
   split: Pick<Split, 'seq' | 'kept'> & { readonly choices: readonly Pair[]; readonly stray: Pair },
 ): readonly Mistake[] {
@@ -137,6 +153,7 @@ function causesAmong(
   }
 
   const first = [
+    ...suspects.hidden,
     ...(preventsStraying(suspects.stray) ? smallestSubset(suspects.stray, preventsStraying, tries) : []),
     ...suspects.stray.slice(0, tries).filter((one) => preventsStraying([one]) || preventsSplit([one])),
   ];
