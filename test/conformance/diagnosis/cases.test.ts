@@ -89,8 +89,9 @@ describe('the causes of a split', () => {
     const story = chosen();
     story.answer(story.prepare('P2', 'A2', 2), book(2, pair(1, SIX)), { promise: null });
     story.voted('P2', 'A2', 2, NOON);
+    const proposal = story.accept('P2', 'A3', 2, NOON);
     story.promised('P2', 'A3', 2);
-    story.voted('P2', 'A3', 2, NOON);
+    story.answer(proposal, book(2, pair(2, NOON)), 'accepted');
     expect(named(explained(story).account.failure?.causes)).toEqual(['A2 G4', 'P2 O1']);
   });
 
