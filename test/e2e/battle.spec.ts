@@ -64,7 +64,7 @@ test('two people go from the home page to a verdict, and the guest replays it fr
 
   await test.step('the seats have said little, and dawn rests on one screen', async () => {
     expect((await explainDawn(ann.page)).join(' ')).toMatch(
-      /held back proposal #1.*accepted #2\s06:00.*carried 06:00 from #2 to #4/,
+      /Proposal #1 arrived too late.*accepted #2\s06:00.*carried 06:00 from #2 to #4/,
     );
     await skipDawn(bo.page);
     for (const noted of prose) {

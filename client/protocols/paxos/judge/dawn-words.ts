@@ -168,8 +168,9 @@ function courseCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnC
     ...(stalls.length > 0
       ? stalls
       : [{ stage: 'moves', words: savingWords(dawn, telling), n: dawn.carry?.into } as const]),
-    ...slips.filter((one) => slips.find(({ words }) => words === one.words) === one),
-    { stage: 'moves', words: lucky ? ruleWords(lucky.rule, 'why') : '' },
+    ...slips
+      .filter((one) => slips.find(({ words }) => words === one.words) === one)
+      .toSpliced(1, 0, { stage: 'moves', words: lucky ? ruleWords(lucky.rule, 'why') : '' }),
     { stage: 'orders', words: won && isSequel(dawn) ? '' : sentences([newsWords(dawn.armies, telling), guesses]) },
     { stage: 'orders', words: isBlameless ? m.dawn_nobody_erred() : '' },
   ];
@@ -332,11 +333,11 @@ export function questionWords(whatIf: AlternativeGame): string {
 export function whatIfAnswerWords(whatIf: AlternativeGame, { who, cast }: Narration): string {
   if (whatIf.type !== 'corrected') return m.what_if_alone(whatIf);
   const { corrected, others } = whatIf;
-  const [first] = corrected;
-  const isGuess = first?.severity === 'belief';
+  const isGuess = corrected[0]?.severity === 'belief';
+  const broken = corrected.filter(({ world, severity }) => !world && severity !== 'belief');
   const culprits = [...new Set(others.map(({ by, seq }) => who(by, seq)))];
   return sentences([
-    first !== undefined && !first.world && !isGuess && ruleWords(first.rule, 'right'),
+    ...new Set(broken.map(({ rule }) => ruleWords(rule, 'right'))),
     others.length > 0 && cast.sentence(m.what_if_others({ count: others.length, who: listed(culprits) })),
     isGuess ? m.what_if_waited() : m.what_if_held(whatIf),
   ]);

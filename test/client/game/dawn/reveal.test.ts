@@ -148,7 +148,7 @@ describe('in sets of battles on the real host', () => {
   });
 
   test('the animation opens on the battle’s trick, and names every letter or camp that the table marks', () => {
-    const WORDS = { delay: /held back/, copy: /copied/, capture: /captured/, raid: /raid/ };
+    const WORDS = { delay: /arrived too late/, copy: /copied/, capture: /captured/, raid: /raid/ };
     const shown = new Set();
     for (const record of battles) {
       const { id, ambush } = record.header;
