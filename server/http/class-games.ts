@@ -39,12 +39,12 @@ export async function listGames(
   const classroom = await sharing.classes.find(code);
   const who = classroom?.whoHas(hashToken(token)) ?? null;
   if (classroom === null || who === null) return refused('bad-token');
-  const { state, names, team } = classroom;
+  const { state, names, access } = classroom;
   const teacher = teacherByToken(state, hashToken(token));
   const own = names.deviceWith(hashToken(token))?.own.pseudonyms.filter((one) => one.startsWith('s')) ?? [];
   const isTheirs = ({ room }: PlayedGame): boolean =>
     teacher
-      ? team.seesGamesIn(teacher, room)
+      ? access.seesGamesIn(teacher, room)
       : [...(state.members.get(room)?.values() ?? [])].some((one) => own.includes(one));
 
   /** Null if it can't be opened, or nobody moved in it. */
@@ -64,7 +64,7 @@ export async function listGames(
     );
     const students = seated.map((member) => state.attempts.get(room)?.person ?? state.members.get(room)?.get(member));
     return [...new Set(students)].flatMap((student) => {
-      const typed = teacher && student !== undefined && team.sees(teacher, student) ? names.of(student) : null;
+      const typed = teacher && student !== undefined && access.sees(teacher, student) ? names.of(student) : null;
       if (typed === null) return [];
       const record = names.recordOf(student ?? '');
       return [{ name: (record && nameIn(record, names.of)) ?? typed, typed }];

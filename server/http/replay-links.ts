@@ -4,7 +4,7 @@ import { stripPseudonyms, type RecordEvent } from '#shared/engine/game/record.ts
 import type { PlayerEvent } from '#shared/engine/game/redact.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { findClassGame } from '#shared/class/state/games.ts';
-import { DAY_MS } from '#shared/host/class/retention-policy.ts';
+import { DAY_MS } from '#shared/host/class/days.ts';
 import { memberWith } from '#shared/engine/room/state.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import {
@@ -143,7 +143,7 @@ async function senderOf(
     const who = classroom.whoHas(tokenHash);
     const played = findClassGame(classroom.state, session);
     const teacher = teacherByToken(classroom.state, tokenHash);
-    const host = teacher !== null && classroom.team.seesGame(teacher, session);
+    const host = teacher !== null && classroom.access.seesGame(teacher, session);
     return who === null
       ? null
       : { room: played?.room ?? null, host, keys: [tokenHash, ...classroom.roomKeysOf(tokenHash)] };

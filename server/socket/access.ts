@@ -23,7 +23,7 @@ export interface AccessRequirement {
 
 /**
  * These need no role. `anyone`: the request brings its own code, token, passphrase or proof. `student`: it concerns only its
- * sender. `room`: the room decides, and `Team.passFor` says which colleagues it takes for its host.
+ * sender. `room`: the room decides, and `TeamAccess.passFor` says which colleagues it takes for its host.
  */
 type Access = AccessRequirement | 'anyone' | 'student' | 'room';
 
@@ -248,15 +248,15 @@ function checkScope(payload: Requests[RequestName], sender: RequestSender | null
 
 function checkRequirement(need: AccessRequirement, sender: RequestSender | null): Refused | null {
   if (sender === null) return refused('not-entered');
-  const { team } = sender.classroom;
+  const { team, access } = sender.classroom;
   const teacher = team.find(sender.subscriber.teacher);
   if (teacher === null) return refused('not-instructor');
   if (!hasRole(teacher, need.role)) return refused('not-permitted');
   const { students = [], game, meeting, sitting } = need;
   const isWithin =
-    students.every((student) => team.sees(teacher, student)) &&
-    (game === undefined || team.seesGame(teacher, game)) &&
-    (meeting === undefined || team.runsMeeting(teacher));
+    students.every((student) => access.sees(teacher, student)) &&
+    (game === undefined || access.seesGame(teacher, game)) &&
+    (meeting === undefined || access.runsMeeting(teacher));
   if (!isWithin) return refused('other-section');
-  return sitting === undefined ? null : team.checkHold(teacher, sitting);
+  return sitting === undefined ? null : access.checkHold(teacher, sitting);
 }

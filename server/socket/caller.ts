@@ -139,7 +139,7 @@ export class Caller implements SubscribingClient {
     const entry = this.#class;
     return (student) => {
       const teacher = entry?.classroom.team.find(entry.subscriber.teacher) ?? null;
-      return teacher !== null && entry?.classroom.team.sees(teacher, student) === true;
+      return teacher !== null && entry?.classroom.access.sees(teacher, student) === true;
     };
   }
 

@@ -54,9 +54,9 @@ export const INSTRUCTOR_HANDLERS = {
   }),
 
   hint: asInstructor((classroom, { student, note = '', noteOnly, after }) => {
-    const { state, presence } = classroom;
+    const { state, presence, hints } = classroom;
     if (!state.students.has(student)) return refused('unknown-student');
-    presence.hints.send(state, student, { note, noteOnly: noteOnly === true && note !== '', after }, classroom.now());
+    hints.send(state, student, { note, noteOnly: noteOnly === true && note !== '', after }, classroom.now());
     presence.changed();
     classroom.runInternal({ type: 'hint-sent', student, at: classroom.now() }, () => undefined);
     return { ok: true };
@@ -101,7 +101,7 @@ export const INSTRUCTOR_HANDLERS = {
   }),
 
   meeting: asInstructor(async (classroom, { meeting }, caller) => {
-    const { protocols, meetings, state, team, names, archive } = classroom;
+    const { protocols, meetings, state, team, access, names, archive } = classroom;
     const teacher = team.find(caller.class?.subscriber.teacher);
     if (teacher === null) return refused('not-instructor');
     const found = findMeeting(meetings, meeting);
@@ -109,8 +109,8 @@ export const INSTRUCTOR_HANDLERS = {
     const view = meetingView(state, found, teacher.sections);
     if (found.number === null) return { ok: true, meeting: view };
     const everyone = attendanceAt(protocols, await archive.recallAll({ meeting: found.number }), names, found.number);
-    const students = everyone.filter(({ record }) => team.sees(teacher, record));
-    const votes = classroom.reasons.addTo(view.votes, (student) => team.sees(teacher, student), names.of);
+    const students = everyone.filter(({ record }) => access.sees(teacher, record));
+    const votes = classroom.reasons.addTo(view.votes, (student) => access.sees(teacher, student), names.of);
     return { ok: true, meeting: { ...view, students, votes } };
   }),
 

@@ -1,7 +1,7 @@
 import { peopleIn } from '#shared/class/state/assignments.ts';
 import { deletionRequests, isStudent } from '#shared/class/state/students.ts';
 import { clashesBetween } from '#shared/class/students/adjustments.ts';
-import { recordViews, type RecordCommand } from '#shared/class/students/records.ts';
+import { recordViews } from '#shared/class/students/records.ts';
 import { tidyEntry, withoutDuplicates, type StudentKey } from '#shared/class/students/roster.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
@@ -14,7 +14,6 @@ import { withSection } from '#shared/class/students/sections.ts';
 import { EVERY_COLUMN, type MarkChange } from '#shared/class/students/mark-history.ts';
 import { unapprovedIn } from '#shared/class/students/devices.ts';
 import { deviceViews } from '#shared/class/marks/conflicts.ts';
-import type { Authorship } from '#shared/class/model/team.ts';
 
 export const RECORDS = {
   roster: asInstructor(async (classroom, request) => {
@@ -37,7 +36,7 @@ export const RECORDS = {
 
   records: asInstructor(async (classroom, { command }, { author, sees }) => {
     const { names } = classroom;
-    const refusal = command === undefined ? null : await runOnRecords(classroom, command, author);
+    const refusal = command === undefined ? null : await classroom.records.run(command, newToken, author);
     if (refusal !== null) return refusal;
     const records = recordViews(names.register, names.of, deletionRequests(classroom.state)).map((listed) => {
       const view = withSection(classroom.state, names.register, listed);
@@ -79,23 +78,6 @@ export const RECORDS = {
     return (await (name === null ? deleteName(classroom, who) : rename(classroom, who, name, key))) ?? { ok: true };
   }),
 } satisfies Partial<Handlers>;
-
-function runOnRecords(
-  { enrolment, devices }: Classroom,
-  command: RecordCommand,
-  author: Authorship,
-): Promise<Refused | null> {
-  switch (command.type) {
-    case 'approve':
-    case 'let-in':
-    case 'settle':
-    case 'move-work':
-    case 'discard-work':
-      return devices.run(command, author);
-    default:
-      return enrolment.run(command, newToken, author);
-  }
-}
 
 /** Deletes a student's name, and their reasons, which may give it away. Their marks stay. */
 async function deleteName({ enrolment, attempts, reasons }: Classroom, who: string): Promise<null> {

@@ -1,5 +1,5 @@
 /** Lets students' devices into a class: by a typed name, or by a personal link. */
-import { type Joined, type Student } from '../../class/model/people.ts';
+import type { Joined, Student } from '../../class/model/people.ts';
 import { studentByToken } from '../../class/state/students.ts';
 import {
   deviceIn,
@@ -23,16 +23,14 @@ import {
 import { nameIn, partsHeldWith, partsOfDevice, withFields, type Register } from '../../class/students/records.ts';
 import { withoutNumber } from '../../engine/room/names.ts';
 import { nameTakenRefusal, refused, type Refused } from '../../wire/refusal.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Enrolment } from './enrolment.ts';
-import type { DeviceCommands } from './device-commands.ts';
 import { withDoubt } from '../../class/students/doubts.ts';
 import { typedUnder, withLinkShown, type Inheritance } from '../../class/students/inheritance.ts';
-import { joinedNow } from '../../class/students/joining.ts';
 import { withWorkMoved } from '../../class/students/merges.ts';
-import { deviceViews } from '../../class/marks/conflicts.ts';
+import type { Pairing } from './pairing.ts';
+import type { PeopleLog, PeopleHooks } from './people-types.ts';
 
 export type PlacedName = Extract<Placement, Newcomer>;
 
@@ -40,17 +38,26 @@ export type PlacedName = Extract<Placement, Newcomer>;
 const DEVICES_PER_PLACE = 3;
 
 export class Admission {
-  readonly #log: ClassLog;
+  readonly #log: PeopleLog;
   readonly #names: ClassNames;
   readonly #enrolment: Enrolment;
-  readonly #devices: DeviceCommands;
+  readonly #pairing: Pairing;
+  readonly #hooks: PeopleHooks;
   readonly #deps: ClassDeps;
 
-  constructor(log: ClassLog, names: ClassNames, enrolment: Enrolment, devices: DeviceCommands, deps: ClassDeps) {
+  constructor(
+    log: PeopleLog,
+    names: ClassNames,
+    enrolment: Enrolment,
+    pairing: Pairing,
+    hooks: PeopleHooks,
+    deps: ClassDeps,
+  ) {
     this.#log = log;
     this.#names = names;
     this.#enrolment = enrolment;
-    this.#devices = devices;
+    this.#pairing = pairing;
+    this.#hooks = hooks;
     this.#deps = deps;
   }
 
@@ -78,7 +85,7 @@ export class Admission {
   }
 
   joinedNow(): Joined {
-    return joinedNow(this.#log.decided, this.#deps.wallTime());
+    return this.#hooks.joinedNow();
   }
 
   /** Whether this token is a student's, or is about to be. */
@@ -184,7 +191,7 @@ export class Admission {
     const { own, record, part } = device;
     const { decided } = this.#log;
     if (this.#names.provisionalField(device).provisional === undefined) return {};
-    if (deviceViews(decided, own).some(({ work }) => work.length > 0)) {
+    if (this.#hooks.hasHandedIn(own)) {
       if (part.doubt !== undefined) return { flagged: true };
       const doubted = (register: Register) => withDoubt(register, partsHeldWith(record, part), 'namesake');
       return (await this.#enrolment.edit(doubted)) ?? { flagged: true };
@@ -214,7 +221,7 @@ export class Admission {
     if (shown(this.#names.enrolled()) === this.#names.register) return null;
     const browser = this.#names.deviceWith(inheritance.token ?? '');
     const refusal = await this.#enrolment.tryEdit(shown);
-    if (refusal === null && browser !== null) await this.#devices.afterPairing(browser.own.pseudonyms);
+    if (refusal === null && browser !== null) await this.#pairing.afterPairing(browser.own.pseudonyms);
     return refusal;
   }
 

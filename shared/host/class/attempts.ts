@@ -3,7 +3,7 @@
  * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
  */
 import type { ClassState } from '../../class/model/class.ts';
-import { type Assignment, type Attempt, type Worksheet, type WorkTerms } from '../../class/model/homework.ts';
+import type { Assignment, Attempt, Worksheet, WorkTerms } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
 import {
@@ -21,7 +21,6 @@ import {
 import { findClassGame } from '../../class/state/games.ts';
 import { examOf, type Lesson } from '../../learning/lessons/lesson.ts';
 import { roomStream, sessionStream } from '../base/stream-names.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Room } from '../room/room.ts';
@@ -34,6 +33,8 @@ import { lessonRoomSettings } from '../../learning/lessons/settings-of.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import type { HomeworkWorkers, WorkRequest } from './homework-workers.ts';
+import type { ClassNames } from './class-names.ts';
+import type { HomeworkLog } from './homework-types.ts';
 
 export interface AttemptRequest extends WorkRequest {
   readonly role: LessonRole;
@@ -49,15 +50,17 @@ interface AttemptGame {
 }
 
 export class Attempts {
-  readonly #log: ClassLog;
+  readonly #log: HomeworkLog;
+  readonly #names: ClassNames;
   readonly #rooms: ClassRooms;
   readonly #workers: HomeworkWorkers;
   readonly #deps: ClassDeps;
   /** Whether `scoreOld` has already looked for attempts that a stopped server left unscored. */
   #looked = false;
 
-  constructor(log: ClassLog, rooms: ClassRooms, workers: HomeworkWorkers, deps: ClassDeps) {
+  constructor(log: HomeworkLog, names: ClassNames, rooms: ClassRooms, workers: HomeworkWorkers, deps: ClassDeps) {
     this.#log = log;
+    this.#names = names;
     this.#rooms = rooms;
     this.#workers = workers;
     this.#deps = deps;
@@ -111,7 +114,7 @@ export class Attempts {
     await this.#workers.storeName(attempt.person, request);
     // The token may have been revoked meanwhile.
     if (attemptByToken(this.#log.state, token) === null) return refused('bad-token');
-    return (await this.#rooms.settleAttempt(room, attempt)) ?? attempt;
+    return (await this.settle(room, attempt)) ?? attempt;
   }
 
   /** Begins or continues a worksheet. A retry with the same token returns the same one. */
@@ -141,6 +144,17 @@ export class Attempts {
     const sheet = worksheetByToken(this.#log.state, assignment, token);
     if (sheet !== null) await this.#workers.storeName(sheet.person, request);
     return sheet ?? refused('moved');
+  }
+
+  /** Reconciles the room with the attempt, and starts its game once everyone is there. */
+  async settle(room: Room, { person, token, role }: Attempt): Promise<Refused | null> {
+    room.classControl.rekeyHost(this.#log.state.link);
+    for (const member of this.#log.decided.members.get(room.code)?.keys() ?? []) room.classControl.rekey(member, token);
+    const [as, seat] = role === 'red' ? (['red', null] as const) : (['player', role] as const);
+    const wanted = [{ student: person, token, as, seat }];
+    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(person) })));
+    this.#rooms.noteMembers(room, wanted);
+    return room.classControl.begin('attempt');
   }
 
   /** The assigned lesson, or the one on a worksheet that the request names. */

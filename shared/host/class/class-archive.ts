@@ -25,6 +25,7 @@ import {
   type StoredShelf,
 } from './snapshots.ts';
 import { storedScopes } from '../../class/state/sittings.ts';
+import type { Shelves } from './shelves.ts';
 
 /**
  * A snapshot is taken once the log since the last one has `least` characters, and `share` of that snapshot's size. The
@@ -48,7 +49,7 @@ interface ArchivedLog {
   readonly shrunk: (forgotten: readonly string[]) => void;
 }
 
-export class ClassArchive {
+export class ClassArchive implements Shelves<ClassState> {
   readonly #log: ArchivedLog;
   readonly #deps: Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'limits' | 'log'>;
   #end: Omit<Snapshot, 'state' | 'commands'>;
@@ -86,7 +87,6 @@ export class ClassArchive {
     for (const id of append.commands) this.#commands.push(id);
   }
 
-  /** Takes a snapshot if that is worth it. Never rejects: without the snapshot, the class only opens more slowly. */
   async save(when: keyof typeof WORTH): Promise<void> {
     const { limits, log } = this.#deps;
     const { least, share } = WORTH[when];
@@ -111,7 +111,6 @@ export class ClassArchive {
     return this.#inTurn(() => Promise.resolve());
   }
 
-  /** The durable state, with the shelved work of this scope loaded. With `who`, only that person's work is needed. */
   async recall(scope: Scope, who?: string): Promise<ClassState> {
     const key = scopeKey(scope);
     // More may be shelved during the wait, so each round looks at the state again.
@@ -124,7 +123,6 @@ export class ClassArchive {
     }
   }
 
-  /** The state with all the work on these homeworks, or in every sitting of these meetings. */
   async recallAll(...wanted: readonly Scope[]): Promise<ClassState> {
     const scopes = wanted.flatMap((scope) => storedScopes(this.#log.state, scope));
     const work = await Promise.all(

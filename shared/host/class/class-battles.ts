@@ -18,18 +18,18 @@ import type { RuleId } from '../../engine/game/verdict.ts';
 import { BOT_TAKEOVER_MS } from '../../engine/room/battle.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Room } from '../room/room.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
+import type { MeetingsLog } from './meetings-types.ts';
 
 export class ClassBattles {
-  readonly #log: ClassLog;
+  readonly #log: MeetingsLog;
   readonly #presence: ClassPresence;
   readonly #deps: ClassDeps;
   readonly #openRoom: () => Promise<Room>;
   readonly #inTurn = oneAtATime();
 
-  constructor(log: ClassLog, presence: ClassPresence, deps: ClassDeps, openRoom: () => Promise<Room>) {
+  constructor(log: MeetingsLog, presence: ClassPresence, deps: ClassDeps, openRoom: () => Promise<Room>) {
     this.#log = log;
     this.#presence = presence;
     this.#deps = deps;
@@ -46,7 +46,7 @@ export class ClassBattles {
       const fresh: string[] = [];
       const seating = () => seatWaiting(this.#outline, this.#log.decided, this.#attendance, fresh);
       // Limits the rooms, so that students who keep joining and leaving can't open ever more.
-      const mayOpen = ({ decided: { rooms, students }, writer }: ClassLog) =>
+      const mayOpen = ({ decided: { rooms, students }, writer }: MeetingsLog) =>
         !writer.closed && rooms.length + fresh.length < students.size;
       let { events, lacking } = seating();
       // Somebody may arrive while the rooms are opened.

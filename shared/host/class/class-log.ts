@@ -1,4 +1,4 @@
-/** The log of a class: its state, the commands that append to it, and whose budget each command is charged to. */
+/** The log of a whole class: its state, the commands that append to it, and whose budget each command is charged to. */
 import { lateMissEvent, withMisses } from '../../class/marks/misses.ts';
 import type { Activity } from '../../class/model/evidence.ts';
 import type {
@@ -22,6 +22,7 @@ import type { ClassDecision } from '../../class/model/decision.ts';
 import { timeSince } from '../../class/state/sittings.ts';
 import { currentTraits } from '../../class/model/step-traits.ts';
 import { evolveClass } from '../../class/class.ts';
+import type { ClassLog } from './log.ts';
 
 interface Listeners {
   readonly history: () => ConnectionHistory;
@@ -95,16 +96,16 @@ export function payerOf({ type }: { readonly type: string }, payer: BudgetPayer)
   return ENDS.has(type) ? null : { ...payer, isEssential: ESSENTIAL.has(type) };
 }
 
-export class ClassLog implements StreamOwner {
+export class WholeLog implements ClassLog<ClassState, ClassEvent, InternalClassCommand>, StreamOwner {
   readonly code: string;
   readonly writer: StreamWriter;
   readonly archive: ClassArchive;
   readonly outdated: () => void;
+  readonly decide: Listeners['decide'];
   readonly #changed: Listeners['changed'];
   /** Each student's last vote that arrived after its round closed. It is kept, because the activity may have another round. */
   readonly #lateVotes = new Map<string, Activity>();
   readonly #history: Listeners['history'];
-  readonly #decide: Listeners['decide'];
   readonly #deps: Pick<ClassDeps, 'wallTime'>;
   readonly #stream: EventStream<ClassState, ClassEvent>;
   readonly #budget: LogBudget;
@@ -118,7 +119,7 @@ export class ClassLog implements StreamOwner {
     this.outdated = listeners.outdated;
     this.#changed = listeners.changed;
     this.#history = listeners.history;
-    this.#decide = listeners.decide;
+    this.decide = listeners.decide;
     this.#deps = deps;
     const evolve = (now: ClassState, event: ClassEvent): ClassState => evolveClass(deps.protocols, now, event);
     this.#stream = new EventStream({ name: classStream(code), state, length, evolve, show: (now) => now });
@@ -127,12 +128,10 @@ export class ClassLog implements StreamOwner {
     this.writer = new StreamWriter(this, deps, this.#budget, commands);
   }
 
-  /** The durable state. */
   get state(): ClassState {
     return this.#stream.durable;
   }
 
-  /** The decided state, which may not be durable yet. */
   get decided(): ClassState {
     return this.#stream.pending;
   }
@@ -173,14 +172,12 @@ export class ClassLog implements StreamOwner {
     this.writer.forget(forgotten);
   }
 
-  /** Runs a command that the class issues itself, or that results from a request with a token or passphrase. */
   runInternal(command: InternalClassCommand, answer: OnCommit = () => undefined): void {
     // Many people cause these commands, and some are not in the class yet. All commands of one type share a budget.
     const payer = payerOf(command, { who: command.type });
-    this.run(null, payer, () => this.#decide(command), answer);
+    this.run(null, payer, () => this.decide(command), answer);
   }
 
-  /** Resolves once the command is durable or refused. */
   record(command: InternalClassCommand): Promise<Refused | null> {
     return new Promise((resolve) => {
       this.runInternal(command, resolve);
@@ -199,7 +196,6 @@ export class ClassLog implements StreamOwner {
     this.writer.run(id, payer, carryOut, answer);
   }
 
-  /** Adds events that nobody waits for. */
   append(payer: BudgetPayer | null, events: () => readonly ClassEvent[]): void {
     const decide = (): HostClassDecision => ({ ok: true, events: events() });
     this.run(null, payer, decide, () => undefined);

@@ -1,5 +1,4 @@
 /** The personal data of a class: the names that people typed, and the register. No log contains them, so they can be deleted. */
-import { peopleIn } from '../../class/state/assignments.ts';
 import { salvagedRegister, type CheckedRows } from '../../class/students/damaged-records.ts';
 import { identify, type IdentityMatch, type SelfIdentification } from '../../class/students/identify.ts';
 import {
@@ -13,14 +12,13 @@ import {
   type Register,
   type StudentRecord,
 } from '../../class/students/records.ts';
-import type { RecordId } from '../../class/model/people.ts';
+import type { Person, RecordId } from '../../class/model/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/students/roster.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import { registerFromRows, rowsOfRegister } from '../../class/students/stored-records.ts';
 import { isNamesake, uniqueName } from '../../engine/room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 import { COLLEAGUE_ID } from '../../class/model/team.ts';
@@ -31,6 +29,7 @@ import { deviceIn, isProvisional, type Device, type Enrolled } from '../../class
 import { withNewcomer, type Newcomer } from '../../class/students/newcomers.ts';
 import { withEarlierDevices } from '../../class/students/earlier-devices.ts';
 import { NameIndex } from './typed-names.ts';
+import type { PeopleLog, PeopleHooks } from './people-types.ts';
 
 export interface StoredNames {
   /** By pseudonym. */
@@ -40,7 +39,11 @@ export interface StoredNames {
 }
 
 /** Reads the personal data of a class. Rows that are damaged beyond repair become records that are marked as damaged. */
-export async function readNames({ store, log }: ClassDeps, code: string, state: ClassState): Promise<StoredNames> {
+export async function readNames(
+  { store, log }: ClassDeps,
+  code: string,
+  pseudonyms: readonly string[],
+): Promise<StoredNames> {
   const read = async (stream: string): Promise<CheckedRows> => ({
     intact: await store.names(stream),
     damaged: (await store.damagedNames?.(stream)) ?? new Map(),
@@ -48,7 +51,7 @@ export async function readNames({ store, log }: ClassDeps, code: string, state: 
   // A record is written before its name. Reading the names first ensures that a name without a record means a lost record.
   const names = await read(classStream(code));
   const roster = await read(rosterStream(code));
-  const salvaged = salvagedRegister(roster, names, pseudonymsIn(state));
+  const salvaged = salvagedRegister(roster, names, pseudonyms);
   if (salvaged === null) return { names: names.intact, roster: roster.intact };
   const records = recordsIn(salvaged).flatMap((record) => (isDamaged(record) ? [record.id] : []));
   log.error(
@@ -65,7 +68,7 @@ export class ClassNames {
   /** A name is added as soon as its owner's arrival is decided, before it is stored. */
   readonly typed: NameIndex;
   readonly #code: string;
-  readonly #log: ClassLog;
+  readonly #log: PeopleLog;
   readonly #presence: ClassPresence;
   readonly #deps: ClassDeps;
   /** Serialises the writes, so that an upload cannot overwrite a newer record. */
@@ -76,7 +79,13 @@ export class ClassNames {
   #changes: number;
   #isClosed = false;
 
-  constructor(log: ClassLog, presence: ClassPresence, deps: ClassDeps, { names, roster }: StoredNames) {
+  constructor(
+    log: PeopleLog,
+    presence: ClassPresence,
+    hooks: PeopleHooks,
+    deps: ClassDeps,
+    { names, roster }: StoredNames,
+  ) {
     const { code, state } = log;
     this.#log = log;
     this.typed = new NameIndex(names);
@@ -84,7 +93,7 @@ export class ClassNames {
     this.#presence = presence;
     this.#deps = deps;
     this.#rows = roster;
-    const stored = registerFromRows(roster, pseudonymsIn(state), this.of);
+    const stored = registerFromRows(roster, pseudonymsIn(state, hooks.homeworkPseudonyms()), this.of);
     this.#register = withEarlierDevices(withFirstSections(state, stored), this.of);
     this.#changes = deps.wallTime();
     // The server may have stopped between logging a deletion and erasing the names.
@@ -275,6 +284,6 @@ export class ClassNames {
   }
 }
 
-export function pseudonymsIn(state: ClassState): readonly string[] {
-  return [...state.students.keys(), ...state.absent.keys(), ...state.left.keys(), ...peopleIn(state)];
+export function pseudonymsIn(state: ClassState, inHomework: ReadonlySet<Person>): readonly string[] {
+  return [...state.students.keys(), ...state.absent.keys(), ...state.left.keys(), ...inHomework];
 }

@@ -11,10 +11,10 @@ import { oneAtATime } from '../base/one-at-a-time.ts';
 import { DamagedStream, type Store } from '../base/store.ts';
 import { pictureListStream, classStream, pictureStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassDeps } from './deps.ts';
 import { packToLines } from './packed-text.ts';
-import { DAY_MS } from './retention-policy.ts';
+import { DAY_MS } from './days.ts';
+import type { ClassLog } from './log.ts';
 
 interface AlbumEntry {
   readonly bytes: number;
@@ -62,10 +62,10 @@ async function write(store: Store, picture: UploadedPicture): Promise<void> {
 }
 
 export class ClassPictures {
-  readonly #log: ClassLog;
+  readonly #log: ClassLog<ClassState>;
   readonly #deps: ClassDeps;
 
-  constructor(log: ClassLog, deps: ClassDeps) {
+  constructor(log: ClassLog<ClassState>, deps: ClassDeps) {
     this.#log = log;
     this.#deps = deps;
   }

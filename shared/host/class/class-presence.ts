@@ -6,7 +6,6 @@ import type { Clock } from '../base/clock.ts';
 import { Presence, type Subscriber } from '../base/presence.ts';
 import type { TeacherId } from '../../class/model/team.ts';
 import { ConnectionHistory } from './connection-history.ts';
-import { SentHints } from './sent-hints.ts';
 
 /** A student's pseudonym, or `INSTRUCTOR`, which no student has. */
 export type ClassViewerId = Student;
@@ -46,8 +45,8 @@ interface Sent {
 
 export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   readonly history: ConnectionHistory;
-  readonly hints = new SentHints();
   readonly #viewFor: (viewer: ClassViewer) => ClassView | null;
+  readonly #warned: ((student: Student) => void) | undefined;
   /** How many subscribers each person has, if any. */
   readonly #tabs = new Map<ClassViewerId, number>();
   readonly #leftAt = new Map<Student, number>();
@@ -67,11 +66,12 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   /** What the update under way does for students. */
   #update: 'nothing' | 'all but counts' | 'everything' = 'everything';
 
-  /** `viewFor` returns null for a viewer who is no longer in the class. */
-  constructor(clock: Clock, viewFor: (viewer: ClassViewer) => ClassView | null) {
+  /** `viewFor` returns null for a viewer who is no longer in the class. `warned` hears of each new objection on a student's screen. */
+  constructor(clock: Clock, viewFor: (viewer: ClassViewer) => ClassView | null, warned?: (student: Student) => void) {
     super(clock, GAP_MS);
     this.history = new ConnectionHistory(clock);
     this.#viewFor = viewFor;
+    this.#warned = warned;
     this.#since = clock.now();
     this.#startGoneTimer(null);
   }
@@ -121,7 +121,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
 
   noteReport(student: Student, report: Report): void {
     const warning = report.screen?.warning;
-    if (warning && !isSameJson(warning, this.#reports.get(student)?.screen?.warning)) this.hints.noteWarning(student);
+    if (warning && !isSameJson(warning, this.#reports.get(student)?.screen?.warning)) this.#warned?.(student);
     if (Object.keys(report).length > 0) this.#reports.set(student, report);
     else if (!this.#reports.delete(student)) return;
     this.#stopGathering ??= this.clock.after(REPORT_MS * this.tabs, () => {

@@ -15,13 +15,13 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { reasonsStream } from '../base/stream-names.ts';
 import { takeTokens, type TokenBucket } from '../base/token-bucket.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 import { isStudent } from '../../class/state/students.ts';
 import { grouped } from '../../class/collections.ts';
 import type { NameOf } from '../../class/students/records.ts';
 import type { PastVote } from '../../wire/meeting-view.ts';
+import type { MeetingsLog } from './meetings-types.ts';
 
 /** How often a student may change their reasons. A class's writes are queued, so a flood would hold up the others. */
 const PACE = { atOnce: 10, everySeconds: 2 };
@@ -44,7 +44,7 @@ export async function readReasons({ store }: ClassDeps, code: string): Promise<r
 }
 
 export class ClassReasons {
-  readonly #log: ClassLog;
+  readonly #log: MeetingsLog;
   readonly #presence: ClassPresence;
   readonly #deps: ClassDeps;
   readonly #stream: string;
@@ -56,7 +56,7 @@ export class ClassReasons {
   #changes: number;
   #size: number;
 
-  constructor(log: ClassLog, presence: ClassPresence, deps: ClassDeps, stored: readonly StoredReason[]) {
+  constructor(log: MeetingsLog, presence: ClassPresence, deps: ClassDeps, stored: readonly StoredReason[]) {
     this.#log = log;
     this.#presence = presence;
     this.#deps = deps;

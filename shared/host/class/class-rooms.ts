@@ -1,5 +1,4 @@
 /** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
-import { decideClassInternal } from '../../class/class.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Student } from '../../class/model/people.ts';
@@ -9,19 +8,19 @@ import type { ClassState } from '../../class/model/class.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import { isNight } from '../../engine/game/mode.ts';
 import type { Room } from '../room/room.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
-import type { Attempt } from '../../class/model/homework.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
-import type { Refused } from '../../wire/refusal.ts';
 import { isSizedToGroup, placesOf, settingsIn } from '../../class/state/seating.ts';
 import { outlineInPlay } from '../../class/state/games.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { gameKindIn, currentTraits } from '../../class/model/step-traits.ts';
 import { ClassBattles } from './class-battles.ts';
+import type { MeetingsHooks, MeetingsLog } from './meetings-types.ts';
+
+type Hooks = Pick<MeetingsHooks, 'settleAttempt'>;
 
 /** A value that matches no token's hash. */
 const NOBODY = '';
@@ -36,16 +35,18 @@ export function settingsFor(outline: Outline, state: ClassState, room: string): 
 export class ClassRooms {
   /** The rooms whose last load failed. */
   readonly unreadable = new Set<string>();
-  readonly #log: ClassLog;
+  readonly #log: MeetingsLog;
   readonly #names: ClassNames;
   readonly #presence: ClassPresence;
+  readonly #hooks: Hooks;
   readonly #deps: ClassDeps;
   readonly #battles: ClassBattles;
 
-  constructor(log: ClassLog, names: ClassNames, presence: ClassPresence, deps: ClassDeps) {
+  constructor(log: MeetingsLog, names: ClassNames, presence: ClassPresence, hooks: Hooks, deps: ClassDeps) {
     this.#log = log;
     this.#names = names;
     this.#presence = presence;
+    this.#hooks = hooks;
     this.#deps = deps;
     this.#battles = new ClassBattles(log, presence, deps, () => this.open());
   }
@@ -74,19 +75,24 @@ export class ClassRooms {
     return this.#deps.rooms.open(decided.settings.room, { code, link: decided.link, attempt: null });
   }
 
+  /** Null deletes the name. */
+  async rename(token: string, name: string | null): Promise<void> {
+    for (const room of await this.all()) room.classControl.rename(token, name);
+  }
+
   /** The characters that the settings add to the logs of this many rooms. */
   sizeOfSettings(rooms: number): number {
     return rooms === 0 ? 0 : rooms * JSON.stringify(this.#log.decided.settings.room).length;
   }
 
   /** A room has its own member ids. The class records each id's student, and keeps that after the student leaves. */
-  #noteMembers(room: Room, wanted: readonly { readonly student: Student; readonly token: string }[]): void {
+  noteMembers(room: Room, wanted: readonly { readonly student: Student; readonly token: string }[]): void {
     const members = wanted.flatMap(({ student, token }) => {
       const member = room.members.find(token);
       return member === null ? [] : [[member, student] as const];
     });
     const command = { type: 'enrol', room: room.code, members: Object.fromEntries(members) } as const;
-    const decision = decideClassInternal(this.#deps.protocols, this.#log.decided, command);
+    const decision = this.#log.decide(command);
     if (decision.ok && decision.events.length > 0) this.#log.runInternal(command);
   }
 
@@ -115,9 +121,9 @@ export class ClassRooms {
     // Reads the state after the await, so that decisions made meanwhile count.
     const { state, decided } = this.#log;
     if (room === null) return;
-    const attempt = state.attempts.get(code);
-    if (attempt !== undefined) {
-      await this.settleAttempt(room, attempt);
+    const asAttempt = this.#hooks.settleAttempt(room);
+    if (asAttempt !== null) {
+      await asAttempt;
       return;
     }
     if (!state.rooms.includes(code)) {
@@ -146,7 +152,7 @@ export class ClassRooms {
       if (token !== undefined) room.classControl.rekey(member, token);
     }
     room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(one.student) })));
-    this.#noteMembers(room, wanted);
+    this.noteMembers(room, wanted);
     // Pause as soon as a pause is decided, but resume only once the resumption is durable.
     if ([state, decided].some((one) => areGamesPaused(one.plan))) room.classControl.freeze();
     else room.classControl.thaw();
@@ -185,17 +191,6 @@ export class ClassRooms {
     await this.#battles.follow(room, state);
     await this.#followMissions(room, state);
     await this.#followPlan(room, state);
-  }
-
-  /** Reconciles the room with the attempt, and starts its game once everyone is there. */
-  async settleAttempt(room: Room, { person, token, role }: Attempt): Promise<Refused | null> {
-    room.classControl.rekeyHost(this.#log.state.link);
-    for (const member of this.#log.decided.members.get(room.code)?.keys() ?? []) room.classControl.rekey(member, token);
-    const [as, seat] = role === 'red' ? (['red', null] as const) : (['player', role] as const);
-    const wanted = [{ student: person, token, as, seat }];
-    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(person) })));
-    this.#noteMembers(room, wanted);
-    return room.classControl.begin('attempt');
   }
 
   /** The class seats a room for its next night first, and the room starts it once that is durable. */

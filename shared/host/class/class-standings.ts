@@ -6,9 +6,17 @@ import { sessionsIn } from '../../class/state/games.ts';
 import { storedScopes } from '../../class/state/sittings.ts';
 import type { StudentRecord } from '../../class/students/records.ts';
 import { evidenceViews, type StudentWorkView } from '../../wire/marks-view.ts';
-import type { Classroom } from './classroom.ts';
+import type { ClassState } from '../../class/model/class.ts';
+import type { ClassProtocols } from '../../class/protocol.ts';
+import type { GameMarker } from './game-marker.ts';
+import type { Shelves } from './shelves.ts';
 
-type Loading = Pick<Classroom, 'protocols' | 'state' | 'marker' | 'archive'>;
+interface Loading {
+  readonly protocols: ClassProtocols;
+  readonly state: ClassState;
+  readonly marker: GameMarker;
+  readonly archive: Shelves<ClassState>;
+}
 
 export async function loadWeek(classroom: Loading, scope: Scope): Promise<WeekInView> {
   const { protocols, marker, archive } = classroom;

@@ -51,6 +51,7 @@ import {
 import { isLockedOut, isOverridden, type Device } from '../../class/students/devices.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { helpFields } from './help-fields.ts';
+import type { SentHints } from './sent-hints.ts';
 
 interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly protocols: ClassProtocols;
@@ -60,6 +61,7 @@ interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | '
   readonly names: ClassNames;
   readonly reasons: ClassReasons;
   readonly presence: ClassPresence;
+  readonly hints: SentHints;
   readonly unreadable: ReadonlySet<string>;
   /** Milliseconds since 1970. */
   readonly now: () => number;
@@ -93,7 +95,7 @@ function mergedField(names: ViewedClass['names'], student: string): Pick<Student
 }
 
 export function dashboardView(classroom: ViewedClass, atServer: boolean): DashboardView {
-  const { code, protocols, state, unreadable, names, presence, keeping, stalled } = classroom;
+  const { code, protocols, state, unreadable, names, presence, hints, keeping, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
   const elapsed = state.plan.since === null ? null : Math.max(0, timeSince(state, state.plan.since, classroom.now()));
   const counting = countingAt(state, classroom.now());
@@ -170,7 +172,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
             ticket,
             isListed: isListed(student),
           }),
-          ...presence.hints.reportOn(state, student),
+          ...hints.reportOn(state, student),
         },
         names.participant(student),
         presence.whereabouts(student),
@@ -367,7 +369,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     partners: partners.flatMap((other) => names.of(other.student) ?? []),
     ...(isEnding && { ending: { score: classScoreOf(state), began: state.term.began ?? 0 } }),
     ...(state.hands.has(student) && { hand: true }),
-    ...classroom.presence.hints.fieldFor(state, student),
+    ...classroom.hints.fieldFor(state, student),
     warmUp: isOutside ? null : ownWarmUp(outline, state, student),
     quiz: shownQuiz && isSealed ? sealedQuiz(shownQuiz) : shownQuiz,
     homework,

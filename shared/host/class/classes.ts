@@ -10,11 +10,11 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { Registry } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
-import { readNames } from './class-names.ts';
+import { readNames, pseudonymsIn } from './class-names.ts';
 import { readReasons } from './class-reasons.ts';
 import { Classroom, type LoadedClass } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
-import { DAY_MS } from './retention-policy.ts';
+import { DAY_MS } from './days.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
 import { hasSeats, selectableProtocols } from '../../engine/game/outline.ts';
 import type { RoomAccess } from '../room/room-view.ts';
@@ -24,6 +24,7 @@ import type { OnCommit } from '../base/stream-writer.ts';
 import { NewerStream } from '../base/log-version.ts';
 import { DamagedStream } from '../base/store.ts';
 import { classCodesOfAccount } from './team-accounts.ts';
+import { peopleIn } from '../../class/state/assignments.ts';
 
 /** A `trial` is a rehearsal that was opened without a password. It stores no pictures, and lasts a day. */
 export type ClassKind = 'real' | 'rehearsal' | 'trial';
@@ -173,7 +174,7 @@ export class Classes extends Registry<Classroom> {
     const { limits } = this.#deps;
     const stored = await readClass(this.#deps, code);
     if (stored === null) return null;
-    const names = await readNames(this.#deps, code, stored.state);
+    const names = await readNames(this.#deps, code, pseudonymsIn(stored.state, peopleIn(stored.state)));
     const classroom = this.#build(code, { ...stored, ...names, reasons: await readReasons(this.#deps, code) });
     await classroom.downtime.catchUp();
     // Without its snapshot, a class may count as full. Its first request then waits until a new snapshot frees the space.

@@ -45,9 +45,9 @@ import { GameMarker } from './game-marker.ts';
 import { activityByGame } from './student-activity.ts';
 import { TermTracker } from './term-keeper.ts';
 import { dashboardView, studentView } from './class-views.ts';
-import { ClassLog, payerOf } from './class-log.ts';
+import { WholeLog, payerOf } from './class-log.ts';
 import type { ClassArchive } from './class-archive.ts';
-import type { StoredLog } from './snapshots.ts';
+import { type StoredLog, CACHE_VERSION } from './snapshots.ts';
 import { TeachingCommands } from './teaching.ts';
 import { Team } from './team.ts';
 import { OwnerTokens } from './owner-tokens.ts';
@@ -66,6 +66,14 @@ import { upgradeAgenda } from '../../class/state/agenda-upgrade.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import { ClassDowntime } from './downtime.ts';
 import { Recaps } from './recaps.ts';
+import { deviceViews } from '../../class/marks/conflicts.ts';
+import { joinedNow } from '../../class/students/joining.ts';
+import { MarkAdjustments } from './adjustments.ts';
+import type { MeetingsHooks } from './meetings-types.ts';
+import type { PeopleHooks } from './people-types.ts';
+import { RecordCommands } from './record-commands.ts';
+import { SentHints } from './sent-hints.ts';
+import { TeamAccess } from './team-access.ts';
 
 export type LoadedClass = StoredLog & StoredNames & { readonly reasons: readonly StoredReason[] };
 
@@ -73,6 +81,7 @@ export class Classroom implements RegistryItem {
   readonly code: string;
   readonly protocols: ClassProtocols;
   readonly presence: ClassPresence;
+  readonly hints = new SentHints();
   readonly attempts: Attempts;
   readonly puzzle: PuzzleProgress;
   readonly marker: GameMarker;
@@ -82,18 +91,19 @@ export class Classroom implements RegistryItem {
   readonly enrolment: Enrolment;
   readonly uploads: GradebookUploads;
   readonly team: Team;
+  readonly access: TeamAccess;
   readonly ownerTokens: OwnerTokens;
   readonly teamAccounts: TeamAccounts;
   readonly studentAccounts: StudentAccounts;
   readonly pictures: ClassPictures;
   readonly term: TermTracker;
   readonly downtime: ClassDowntime;
-  readonly devices: DeviceCommands;
+  readonly records: RecordCommands;
   readonly admission: Admission;
   readonly pairing: Pairing;
   readonly workers: HomeworkWorkers;
   readonly #deps: ClassDeps;
-  readonly #log: ClassLog;
+  readonly #log: WholeLog;
   readonly #rooms: ClassRooms;
   readonly #teaching: TeachingCommands;
   readonly held = (): readonly StreamLength[] => [this.#log.held];
@@ -107,38 +117,55 @@ export class Classroom implements RegistryItem {
 
   /** `drop` evicts a class from memory after another writer has appended to its log. */
   constructor(code: string, deps: ClassDeps, past: LoadedClass, drop: (classroom: Classroom) => void) {
-    const log = new ClassLog(code, deps, past, {
+    const log = new WholeLog(code, deps, past, {
       changed: (before) => this.#changedFrom(before),
       outdated: () => drop(this),
       history: () => this.presence.history,
       decide: (command) => decideClassInternal(this.protocols, this.decided, command),
     });
-    const presence = new ClassPresence(deps.clock, (viewer) => this.viewFor(viewer));
+    const presence = new ClassPresence(
+      deps.clock,
+      (viewer) => this.viewFor(viewer),
+      (student) => this.hints.noteWarning(student),
+    );
+    const hooks: PeopleHooks & Pick<MeetingsHooks, 'settleAttempt'> = {
+      homeworkPseudonyms: () => peopleIn(log.state),
+      renameInRooms: (token, name) => this.#rooms.rename(token, name),
+      joinedNow: () => joinedNow(log.decided, deps.wallTime()),
+      hasHandedIn: (record) => deviceViews(log.decided, record).some(({ work }) => work.length > 0),
+      settleAttempt: (room) => {
+        const attempt = log.state.attempts.get(room.code);
+        return attempt === undefined ? null : this.attempts.settle(room, attempt);
+      },
+    };
     this.code = code;
     this.protocols = deps.protocols;
     this.presence = presence;
     this.#deps = deps;
     this.#log = log;
-    this.names = new ClassNames(log, presence, deps, past);
+    this.names = new ClassNames(log, presence, hooks, deps, past);
     this.reasons = new ClassReasons(log, presence, deps, past.reasons);
-    this.#rooms = new ClassRooms(log, this.names, presence, deps);
+    this.#rooms = new ClassRooms(log, this.names, presence, hooks, deps);
     this.puzzle = new PuzzleProgress(deps);
-    this.enrolment = new Enrolment(log, this.names, this.#rooms, deps);
+    this.enrolment = new Enrolment(log, this.names, hooks, deps);
     this.marker = new GameMarker(log, presence.history, deps);
     this.term = new TermTracker(log, presence, this.marker, this.names, deps);
     const { names, term, marker, enrolment } = this;
-    this.devices = new DeviceCommands({ log, names, presence, enrolment, term }, deps);
-    this.admission = new Admission(log, names, enrolment, this.devices, deps);
-    this.pairing = new Pairing({ log, names, enrolment, devices: this.devices }, deps);
+    const devices = new DeviceCommands({ log, names, presence, enrolment, term }, deps);
+    const adjustments = new MarkAdjustments(log, names, enrolment, deps);
+    this.records = new RecordCommands({ log, names, enrolment, adjustments, devices });
+    this.pairing = new Pairing({ log, names, presence, enrolment }, deps);
+    this.admission = new Admission(log, names, enrolment, this.pairing, hooks, deps);
     this.workers = new HomeworkWorkers(log, this.names, this.admission, deps);
-    this.attempts = new Attempts(log, this.#rooms, this.workers, { ...deps, wallTime: () => this.now() });
+    this.attempts = new Attempts(log, names, this.#rooms, this.workers, { ...deps, wallTime: () => this.now() });
     this.uploads = new GradebookUploads(log, this.names);
     this.team = new Team(log, this.names, presence, deps);
+    this.access = new TeamAccess(log, names, deps);
     this.ownerTokens = new OwnerTokens(log, deps.store);
     this.teamAccounts = new TeamAccounts(log, deps.store);
     this.studentAccounts = new StudentAccounts(log, this.names, this.enrolment, this.admission, deps);
     this.pictures = new ClassPictures(log, deps);
-    this.recaps = new Recaps(log, this.marker, deps);
+    this.recaps = new Recaps(log, this.marker, CACHE_VERSION, deps);
     this.downtime = new ClassDowntime(log, this.names, deps);
     this.#teaching = new TeachingCommands({ log, rooms: this.#rooms, presence, names, term, marker }, deps);
   }
@@ -213,7 +240,7 @@ export class Classroom implements RegistryItem {
     // An attempt's room knows the attempt's own token, which may also be a device's.
     const student = this.state.rooms.includes(room) && this.names.deviceWith(tokenHash)?.student;
     const key = student ? this.state.students.get(student)?.token : undefined;
-    return key === undefined ? this.team.passFor(room, tokenHash) : { key };
+    return key === undefined ? this.access.passFor(room, tokenHash) : { key };
   }
 
   /** The tokens by which rooms knew the students whose work this device may see. */

@@ -5,24 +5,24 @@ import type { ClassState } from '../../class/model/class.ts';
 import { recordsIn } from '../../class/students/records.ts';
 import type { DashboardView } from '../../wire/class-view.ts';
 import type { ClassNames } from './class-names.ts';
-import type { Team } from './team.ts';
+import type { TeamAccess } from './team-access.ts';
 
 interface ViewedClass {
   readonly state: ClassState;
   readonly names: ClassNames;
-  readonly team: Team;
+  readonly access: TeamAccess;
 }
 
 export function colleagueView(
   whole: DashboardView,
   teacher: Teacher,
-  { state, names, team }: ViewedClass,
+  { state, names, access }: ViewedClass,
 ): DashboardView {
   const { id, role, sections } = teacher;
   // A poll lists the answers of every section.
   const view = { ...whole, you: { id, role, sections }, ...(sections && { asks: [] }) };
   if (hasRole(teacher, 'co-instructor')) return view;
-  const sees = (student: string): boolean => team.sees(teacher, student);
+  const sees = (student: string): boolean => access.sees(teacher, student);
   const isOwn = ({ student }: { readonly student: string }): boolean => sees(student);
   const { shown } = view.warmUp;
   return {
@@ -39,13 +39,13 @@ export function colleagueView(
     ...(view.flagged && { flagged: view.flagged.filter(({ record }) => sees(record)) }),
     ...(view.lockedOut && { lockedOut: view.lockedOut.filter(isOwn) }),
     roster: recordsIn(names.register).flatMap((one) => (one.listed && sees(one.id) ? [one.listed.entry] : [])),
-    played: view.played.filter(({ room }) => team.seesGamesIn(teacher, room)),
+    played: view.played.filter(({ room }) => access.seesGamesIn(teacher, room)),
     assignments: view.assignments.map((one) => (one.records ? { ...one, records: one.records.filter(sees) } : one)),
     warmUp: {
       ...view.warmUp,
       shown: shown && !sees(currentWarmUp(state).shown?.student ?? '') ? { ...shown, name: null } : shown,
     },
-    ...(!team.runsMeeting(teacher) && {
+    ...(!access.runsMeeting(teacher) && {
       otherSection: true,
       rooms: [],
       unreadable: [],

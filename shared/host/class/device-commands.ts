@@ -4,7 +4,7 @@ import type { ColumnId } from '../../class/model/marks.ts';
 import type { Authorship } from '../../class/model/team.ts';
 import { withdrawStudent } from '../../class/seats.ts';
 import { isStudent } from '../../class/state/students.ts';
-import { pairedWith, studentAmong, withApproval, type Enrolled } from '../../class/students/devices.ts';
+import { withApproval, type Enrolled } from '../../class/students/devices.ts';
 import { joinedNow } from '../../class/students/joining.ts';
 import { EVERY_COLUMN, type MarkChange } from '../../class/students/mark-history.ts';
 import { withDevicesReturned, withOriginNoted, withWorkMoved } from '../../class/students/merges.ts';
@@ -21,16 +21,17 @@ import {
   type StudentRecord,
 } from '../../class/students/records.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import type { TermTracker } from './term-keeper.ts';
 import { settlementOf } from '../../class/marks/tries.ts';
+import type { MarksLog } from './marks-types.ts';
+import { pairedWithPseudonym } from './pairing.ts';
 
 interface ClassParts {
-  readonly log: ClassLog;
+  readonly log: MarksLog;
   readonly names: ClassNames;
   readonly presence: ClassPresence;
   readonly enrolment: Enrolment;
@@ -65,19 +66,6 @@ export class DeviceCommands {
       case 'discard-work':
         return this.#discardWork(command, author);
     }
-  }
-
-  /** Paired devices share one seat and one name. Pages that had entered as another of the pseudonyms enter again. */
-  async afterPairing(joined: readonly string[]): Promise<void> {
-    const { log, names, presence, enrolment } = this.#class;
-    const paired = pairedWithPseudonym(names.register, joined[0] ?? '');
-    if (paired === null) return;
-    const kept = studentAmong(log.decided, paired, paired);
-    const others = paired.pseudonyms.filter((who) => who !== kept);
-    const students = others.filter((who) => log.decided.students.has(who));
-    if (students.length > 0) await log.record({ type: 'went-home', students });
-    presence.dismiss('moved', ({ who }) => others.includes(who));
-    await enrolment.takeName(joined);
   }
 
   async #approve(who: string, author: Authorship): Promise<Refused | null> {
@@ -151,12 +139,6 @@ export class DeviceCommands {
     if (refusal === null) await names.forget(device.pseudonyms);
     return refusal;
   }
-}
-
-function pairedWithPseudonym(register: Register, who: string): StudentRecord | null {
-  const record = recordOf(register, who);
-  const part = partIn(record, who);
-  return record && part && pairedWith(record, part);
 }
 
 /** Null unless the device is still this student's. Taking the only one of a student off the roster would delete the student. */

@@ -2,7 +2,6 @@
 import { isPlayed, type PlayedProtocol, meetingProtocol } from '../../class/protocol.ts';
 import { discussionsOfMeeting, discussionsOfStep, highlightedMoment, momentId } from '../../class/state/discussion.ts';
 import type { SubjectToOpen, Subject } from '../../class/model/discussion.ts';
-import { battlesResult } from '../../class/marks/battles-result.ts';
 import type { GameMoment } from '../../class/model/agenda.ts';
 import { debriefMoments, momentsToCome, sittingOfGame } from '../../class/state/debrief.ts';
 import { candidateMomentsIn, type CandidateMoment } from '../../class/questions/candidate-moments.ts';
@@ -25,7 +24,6 @@ import type { Failure } from '../../engine/replay/diagnosis.ts';
 import { sightsIn } from '../../engine/room/state.ts';
 import { NEWEST_GENERATOR, versionedSeed } from '../../learning/questions/question.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
-import type { ClassArchive } from './class-archive.ts';
 import {
   logUnreadable,
   readGame,
@@ -35,9 +33,9 @@ import {
   type ReadingGames,
 } from './finished-games.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
-import type { Register } from '../../class/students/records.ts';
+import type { MeetingsLog, MeetingsHooks } from './meetings-types.ts';
 
-type Deps = ReadingGames & { readonly archive: Pick<ClassArchive, 'recall'>; readonly register: Register };
+type Deps = ReadingGames & Pick<MeetingsLog, 'archive'> & Pick<MeetingsHooks, 'leadingConcepts'>;
 
 type Ranking = ReturnType<typeof pickBestMoments>;
 
@@ -131,7 +129,7 @@ async function entriesOf(deps: Deps, state: ClassState): Promise<readonly Shortl
   const seedFor = (name: string): string => `${seed} ${name}`;
   const inputs = [state.members, played, marking.games, meeting, settings, seed, fewest, belief] as const;
   const rank = (): Promise<readonly RankedSubject[]> =>
-    RANKED([...inputs, earlier.map(momentId).join(), leadingConcepts(deps, state).join()], async () =>
+    RANKED([...inputs, earlier.map(momentId).join(), deps.leadingConcepts().join()], async () =>
       withFollowUp(deps, state, await search(deps, state, earlier, seedFor, fewest), seedFor),
     );
   const included = await subjectsAt(deps, state, debriefMoments(state));
@@ -180,7 +178,7 @@ async function search(
   const reserved = conceptsToCome(protocol, state);
   if (!isPlayed(protocol)) return pickBestMoments(protocol, [], earlier, seedFor, fewest, reserved);
   const tried = await tryMoments(deps, protocol, await candidatesOfMeeting(deps, state, protocol), earlier, seedFor);
-  return pickBestMoments(protocol, tried, earlier, seedFor, fewest, reserved, leadingConcepts(deps, state));
+  return pickBestMoments(protocol, tried, earlier, seedFor, fewest, reserved, deps.leadingConcepts());
 }
 
 export async function tryMoments(
@@ -211,12 +209,6 @@ export function candidatesIn(
       return [];
     }
   });
-}
-
-/** The concepts that need the most work, which the projector shows after the battles. */
-function leadingConcepts({ protocols, register }: Deps, state: ClassState): readonly string[] {
-  const result = state.tracksRules ? battlesResult(protocols, state, register) : null;
-  return result?.needWork.map(({ concept }) => concept) ?? [];
 }
 
 async function candidatesOfMeeting(

@@ -5,22 +5,22 @@ import { canMoveDeadlines, movedBy, type ClockGap } from '../../class/model/cloc
 import type { ColumnId } from '../../class/model/marks.ts';
 import { withRecords, type Register, type StoredRecord } from '../../class/students/records.ts';
 import { classStream } from '../base/stream-names.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
+import type { WholeLog } from './class-log.ts';
 
 /** A class that has been at one step for longer than this is assumed to have gone home. */
 const LONGEST_STEP_MS = 3 * 60 * 60_000;
 
 export class ClassDowntime {
-  readonly #log: ClassLog;
+  readonly #log: WholeLog;
   readonly #names: ClassNames;
   readonly #deps: ClassDeps;
   /** Stands in for the id of the last gap that the class allows for, until its log has one. */
   #changedAt = Infinity;
   #isMoving = false;
 
-  constructor(log: ClassLog, names: ClassNames, deps: ClassDeps) {
+  constructor(log: WholeLog, names: ClassNames, deps: ClassDeps) {
     this.#log = log;
     this.#names = names;
     this.#deps = deps;

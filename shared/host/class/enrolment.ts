@@ -2,67 +2,43 @@
  * Carries out the changes to students' records that also concern the log or the rooms. The log is always
  * written first, so a crash in between never leaves access that the instructor has withdrawn.
  */
-import { peopleIn } from '../../class/state/assignments.ts';
 import type { InternalClassCommand } from '../../class/model/class.ts';
-import { type Joined, type RecordId, type Student } from '../../class/model/people.ts';
-import { withoutWaitingFor } from '../../class/students/accounts.ts';
-import { changesTo, conflictsOf, type CellEdit } from '../../class/students/adjustments.ts';
+import type { RecordId, Student } from '../../class/model/people.ts';
 import { digestOf } from '../../class/agenda-edits.ts';
 import { rosterEffect } from '../../class/students/roster-effect.ts';
 import { isIdentifierOf, withCorrections, withRoster } from '../../class/students/identify.ts';
 import { isStudent, studentByToken } from '../../class/state/students.ts';
 import {
-  adjustCells,
   partIn,
   personalLinkOf,
-  recordMarkChange,
   recordOf,
   recordsIn,
   withNewLinks,
   withRecords,
-  type DeviceCommand,
-  type RecordCommand,
   type Register,
   type StudentRecord,
 } from '../../class/students/records.ts';
 import { UNLISTED, type RosterUpload, type StudentKey } from '../../class/students/roster.ts';
-import { isRegisterFull } from '../../class/students/stored-records.ts';
 import { MAX_NAMES, sameName, withoutNumber } from '../../engine/room/names.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
-import { hasLegacyGrades } from '../../class/state/games.ts';
-import { oneAtATime } from '../base/one-at-a-time.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
-import type { ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
-import type { Authorship } from '../../class/model/team.ts';
-import { homeworkColumnId } from '../../class/marks/gradebook.ts';
-import { EVERY_COLUMN } from '../../class/students/mark-history.ts';
 import { isConfirmed, linksIn, REVOKED, withoutDevices, type Enrolled } from '../../class/students/devices.ts';
-import { excusesFor } from '../../class/marks/counted-work.ts';
-import { joinedNow } from '../../class/students/joining.ts';
-import {
-  mergeRecordInto,
-  mergeRecords,
-  separatePseudonym,
-  unmergeRecord,
-  withWorkMoved,
-} from '../../class/students/merges.ts';
+import { mergeRecordInto, mergeRecords, separatePseudonym, withWorkMoved } from '../../class/students/merges.ts';
+import type { PeopleLog, PeopleHooks } from './people-types.ts';
 
-type Edit = (register: Register) => Register;
+export type Edit = (register: Register) => Register;
 
 export class Enrolment {
-  readonly #log: ClassLog;
+  readonly #log: PeopleLog;
   readonly #names: ClassNames;
-  readonly #rooms: ClassRooms;
+  readonly #hooks: PeopleHooks;
   readonly #deps: ClassDeps;
-  /** Excuses run one at a time, because a new mark is computed from the durable state, which must include all earlier ones. */
-  readonly #excusesInTurn = oneAtATime();
 
-  constructor(log: ClassLog, names: ClassNames, rooms: ClassRooms, deps: ClassDeps) {
+  constructor(log: PeopleLog, names: ClassNames, hooks: PeopleHooks, deps: ClassDeps) {
     this.#log = log;
     this.#names = names;
-    this.#rooms = rooms;
+    this.#hooks = hooks;
     this.#deps = deps;
   }
 
@@ -83,7 +59,7 @@ export class Enrolment {
   async rename(who: string, name: string | null): Promise<void> {
     await this.#names.set(who, name);
     const token = this.#log.state.students.get(who)?.token;
-    if (token !== undefined) for (const room of await this.#rooms.all()) room.classControl.rename(token, name);
+    if (token !== undefined) await this.#hooks.renameInRooms(token, name);
   }
 
   /** Numbers the name of pseudonyms that have left a record, so that its student can have the plain one. */
@@ -122,11 +98,13 @@ export class Enrolment {
     if (target === undefined) return own?.listed === null ? null : this.#separate(who);
     if (own === null || own.id === target.id) return null;
     if (partIn(own, who)?.unknown)
-      return this.edit((register) => withWorkMoved(register, who, recordOf(register, target.id), this.#joinedNow()));
-    if (own.listed === null) return this.#merge(own.id, target.id);
+      return this.edit((register) =>
+        withWorkMoved(register, who, recordOf(register, target.id), this.#hooks.joinedNow()),
+      );
+    if (own.listed === null) return this.merge(own.id, target.id);
     // It gets a stored record of its own there, so that its device isn't shown the other student's work.
     return this.edit((register) => {
-      const apart = separatePseudonym(register, who, this.#joinedNow());
+      const apart = separatePseudonym(register, who, this.#hooks.joinedNow());
       const moved = recordOf(apart, who);
       const into = recordOf(apart, target.id);
       return moved && into ? mergeRecordInto(apart, moved, into) : register;
@@ -135,7 +113,13 @@ export class Enrolment {
 
   /** A dry run of a roster upload. Nothing is stored. */
   tryUpload({ entries, mode, corrections }: RosterUpload, register = this.#names.register) {
-    const next = withRoster(withCorrections(register, corrections), this.#names.of, entries, mode, this.#joinedNow());
+    const next = withRoster(
+      withCorrections(register, corrections),
+      this.#names.of,
+      entries,
+      mode,
+      this.#hooks.joinedNow(),
+    );
     const effect = rosterEffect(this.#log.decided, register, next, this.#names.of);
     if (effect.total > MAX_NAMES) return refused('roster-full', { most: MAX_NAMES });
     return { ok: true, next, effect, digest: digestOf(effect) } as const;
@@ -171,66 +155,6 @@ export class Enrolment {
     );
   }
 
-  async run(
-    command: Exclude<RecordCommand, DeviceCommand>,
-    newLink: () => string,
-    author: Authorship,
-  ): Promise<Refused | null> {
-    const sign = (who: RecordId, action: 'merge' | 'separate') =>
-      this.#names
-        .change((register) => recordMarkChange(register, who, EVERY_COLUMN, { ...author, action }))
-        .then(() => null);
-    if (command.type === 'merge') return (await this.#merge(command.from, command.into)) ?? sign(command.into, 'merge');
-    const record = this.#names.recordOf('who' in command ? command.who : command.record);
-    if (record === null) return refused('unknown-student');
-    const { id, pseudonyms } = record;
-    const change = (edit: (register: Register, current: StudentRecord) => Register, ...first: InternalClassCommand[]) =>
-      this.edit(
-        (register) => {
-          const current = recordOf(register, id);
-          return current === null ? register : edit(register, current);
-        },
-        ...first,
-      );
-    switch (command.type) {
-      case 'adjust': {
-        const cells = command.columns.map((column) => ({ column, changes: changesTo(command.adjustment) }));
-        return this.#adjust(id, cells, author);
-      }
-      case 'edit':
-        return this.#adjust(id, command.cells, author);
-      case 'excuse':
-        return this.#excusesInTurn(() => this.#excuse(record, command, author));
-      case 'restart':
-        // A stale page must not delete the work of the student into whom this record has since been merged.
-        if (id !== command.record) return refused('changed-meanwhile');
-        return change(
-          (register) =>
-            recordMarkChange(register, id, homeworkColumnId(command.assignment), { ...author, action: 'restart' }),
-          { type: 'homework-restarted', assignment: command.assignment, people: pseudonyms },
-        );
-      case 'keep':
-        return change((register) => register, { type: 'deletion-declined', students: pseudonyms });
-      case 'restored':
-        return change((register, { parts }) =>
-          withRecords(
-            register,
-            parts.map((part) => ({ ...part, damaged: undefined })),
-          ),
-        );
-      case 'unmerge':
-        return (await change((register) => unmergeRecord(register, command.record))) ?? sign(id, 'separate');
-      case 'split':
-        if (record.listed === null && pseudonyms.length === 1) return null;
-        return (await this.#split(record, command.who)) ?? sign(id, 'separate');
-      case 'replace-link':
-        return this.replaceLink(id, newLink);
-      case 'delete':
-        // A stale page must not delete the student into whom this record has since been merged.
-        return id === command.record ? this.#delete(record) : refused('unknown-student');
-    }
-  }
-
   async replaceLink(id: RecordId, newLink: () => string): Promise<Refused | null> {
     const signOut = () => ({ type: 'signed-out', people: this.#names.recordOf(id)?.pseudonyms ?? [] }) as const;
     const record = this.#names.recordOf(id);
@@ -245,47 +169,11 @@ export class Enrolment {
     return (await this.edit(edit, ...revoked, signOut())) ?? this.#log.record(signOut());
   }
 
-  async #excuse(
-    record: StudentRecord,
-    { meeting, activity, on }: Extract<RecordCommand, { type: 'excuse' }>,
-    author: Authorship,
-  ): Promise<Refused | null> {
-    const state = await this.#log.archive.recallAll({ meeting });
-    const events = excusesFor(this.#deps.protocols, state, record, { meeting, activity, on });
-    if (events === null) return refused('changed-meanwhile');
-    if (events.length === 0) return null;
-    const column = `meeting_${meeting}${hasLegacyGrades(state, { meeting }) ? '_continued' : ''}`;
-    const change = { ...author, action: on ? 'excuse' : 'unexcuse' } as const;
-    return this.edit((register) => recordMarkChange(register, record.id, column, change), ...events);
-  }
-
-  /** An edit without `seen` overwrites whatever is there. */
-  async #adjust(
-    id: RecordId,
-    cells: readonly (Omit<CellEdit, 'seen'> & Partial<CellEdit>)[],
-    author: Authorship,
-  ): Promise<Refused | null> {
-    const isAdding = cells.some(({ changes }) => Object.values(changes).some((value) => value !== null));
-    if (isAdding && isRegisterFull(this.#names.register)) return refused('log-full');
-    // Edits are queued, so a conflict can be ruled out only when this one runs.
-    let refusal: Refused | null = null;
-    const edit: Edit = (register) => {
-      const record = recordOf(register, id);
-      const hasConflict = cells.some(
-        ({ column, seen, changes }) =>
-          seen !== undefined && conflictsOf(record?.adjustments[column] ?? {}, { seen, changes }).length > 0,
-      );
-      if (record === null || hasConflict) refusal = refused(record === null ? 'unknown-student' : 'changed-meanwhile');
-      return record === null || refusal !== null ? register : adjustCells(register, record, cells, author);
-    };
-    return (await this.edit(edit)) ?? refusal;
-  }
-
   /** No record says which device opened a worksheet or attempt, so all the student's devices are signed out. */
-  async #split({ id }: StudentRecord, who: string): Promise<Refused | null> {
+  async split({ id }: StudentRecord, who: string): Promise<Refused | null> {
     const signOut = () =>
       ({ type: 'signed-out', people: [...new Set([who, ...(this.#names.recordOf(id)?.pseudonyms ?? [])])] }) as const;
-    const edit: Edit = (register) => separatePseudonym(withoutDevices(register, who), who, this.#joinedNow());
+    const edit: Edit = (register) => separatePseudonym(withoutDevices(register, who), who, this.#hooks.joinedNow());
     // The device may begin homework until its token is revoked.
     return (await this.edit(edit, ...this.#revoke([who]), signOut())) ?? this.#log.record(signOut());
   }
@@ -298,33 +186,10 @@ export class Enrolment {
   }
 
   #separate(who: string): Promise<Refused | null> {
-    return this.edit((register) => separatePseudonym(register, who, this.#joinedNow()));
+    return this.edit((register) => separatePseudonym(register, who, this.#hooks.joinedNow()));
   }
 
-  #joinedNow(): Joined {
-    return joinedNow(this.#log.decided, this.#deps.wallTime());
-  }
-
-  async #delete({ id: own, parts, pseudonyms }: StudentRecord): Promise<Refused | null> {
-    const all = new Set(pseudonyms);
-    const edit: Edit = (register) => {
-      // A device may have been added while the deletion was being stored.
-      const now = recordOf(register, own);
-      for (const who of now?.id === own ? now.pseudonyms : []) all.add(who);
-      const ids = (now?.id === own ? now.parts : parts).map(({ id }) => id);
-      return withRecords(withoutWaitingFor(register, own), [], ids);
-    };
-    const refusal = await this.edit(edit, { type: 'deleted', who: pseudonyms });
-    if (refusal !== null) return refusal;
-    // The student may have arrived or begun homework while the deletion was being stored.
-    const { decided } = this.#log;
-    const people = peopleIn(decided);
-    const late = [...all].filter((who) => people.has(who) || isStudent(decided, who));
-    await this.#names.forget([...all]);
-    return late.length === 0 ? null : this.#log.record({ type: 'deleted', who: late });
-  }
-
-  async #merge(from: RecordId, into: RecordId): Promise<Refused | null> {
+  async merge(from: RecordId, into: RecordId): Promise<Refused | null> {
     const taken = [from, into].flatMap((id) => this.#names.recordOf(id)?.parts.filter((part) => part.taken) ?? []);
     const refusal = await this.tryEdit(({ register }) => {
       const one = recordOf(register, from);

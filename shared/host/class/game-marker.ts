@@ -25,10 +25,10 @@ import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { sightsIn, type RoomState, type SeatOrRed } from '../../engine/room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
 import { playersWhoStalled } from '../../class/marks/undone-moves.ts';
+import type { MarksLog } from './marks-types.ts';
 
 const READ_AT_ONCE = 4;
 /** Games are held in memory until they are marked, which happens early once they have this many events. */
@@ -42,7 +42,7 @@ interface ReadGame {
 }
 
 export class GameMarker {
-  readonly #log: ClassLog;
+  readonly #log: MarksLog;
   readonly #history: ConnectionHistory;
   readonly #deps: ClassDeps;
   /** When each unmarked game was first seen to be over, in case marking it takes another try. */
@@ -51,7 +51,7 @@ export class GameMarker {
   readonly #wanted: ((game: ClassGameEntry) => boolean)[] = [];
   #last: Promise<void> = Promise.resolve();
 
-  constructor(log: ClassLog, history: ConnectionHistory, deps: ClassDeps) {
+  constructor(log: MarksLog, history: ConnectionHistory, deps: ClassDeps) {
     this.#log = log;
     this.#history = history;
     this.#deps = deps;

@@ -1,7 +1,7 @@
 /** Finds out who is beginning a homework, and gives them a pseudonym if they need one. */
 import { extensionOf } from '../../class/marks/homework-deadlines.ts';
 import type { CommandOf } from '../../class/model/class.ts';
-import { type Starter, type Worksheet, type WorkTerms } from '../../class/model/homework.ts';
+import type { Starter, Worksheet, WorkTerms } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
 import { isAssignedTo, starterOf, worksheetByToken } from '../../class/state/assignments.ts';
 import {
@@ -25,9 +25,9 @@ import type { Introduction, Newcomer } from '../../class/students/newcomers.ts';
 import { partIn, type StoredRecord, type StudentRecord } from '../../class/students/records.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import type { Admission, PlacedName } from './admission.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
+import type { HomeworkLog } from './homework-types.ts';
 
 /** A typed name, or the hash of a device's or a worksheet's token. It is looked up when the work begins, as it may be revoked. */
 export type WorkerCaller = Introduction | { readonly as: string } | { readonly worksheet: string };
@@ -55,12 +55,12 @@ export interface Worker {
 }
 
 export class HomeworkWorkers {
-  readonly #log: ClassLog;
+  readonly #log: HomeworkLog;
   readonly #names: ClassNames;
   readonly #admission: Admission;
   readonly #deps: ClassDeps;
 
-  constructor(log: ClassLog, names: ClassNames, admission: Admission, deps: ClassDeps) {
+  constructor(log: HomeworkLog, names: ClassNames, admission: Admission, deps: ClassDeps) {
     this.#log = log;
     this.#names = names;
     this.#admission = admission;

@@ -3,14 +3,14 @@ import { OWNER } from '../../class/model/team.ts';
 import { teacherByToken } from '../../class/state/students.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Store } from '../base/store.ts';
-import type { ClassLog } from './class-log.ts';
 import { accountTiesIn, type AccountTie } from './team-accounts.ts';
+import type { PeopleLog } from './people-types.ts';
 
 export class OwnerTokens {
-  readonly #log: ClassLog;
+  readonly #log: PeopleLog;
   readonly #store: Store;
 
-  constructor(log: ClassLog, store: Store) {
+  constructor(log: PeopleLog, store: Store) {
     this.#log = log;
     this.#store = store;
   }

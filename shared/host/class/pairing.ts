@@ -6,12 +6,13 @@ import { PAIRING_MS, type PinOffer } from '../../class/parts/pins.ts';
 import { withPairing } from '../../class/students/pairing.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { takeTokens, type TokenBucket } from '../base/token-bucket.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
-import type { DeviceCommands } from './device-commands.ts';
 import type { Enrolment } from './enrolment.ts';
-import { tokensIn } from '../../class/students/devices.ts';
+import { tokensIn, studentAmong, pairedWith } from '../../class/students/devices.ts';
+import { type Register, type StudentRecord, recordOf, partIn } from '../../class/students/records.ts';
+import type { ClassPresence } from './class-presence.ts';
+import type { PeopleLog } from './people-types.ts';
 
 /** Wrong tries under a student's name that cancel their code. */
 const MAX_MISSES = 5;
@@ -21,10 +22,10 @@ const UNNAMED_MISSES = { atOnce: 45, everySeconds: 60 };
 type Offered = readonly [by: string, offer: PinOffer];
 
 interface ClassParts {
-  readonly log: ClassLog;
+  readonly log: PeopleLog;
   readonly names: ClassNames;
+  readonly presence: ClassPresence;
   readonly enrolment: Enrolment;
-  readonly devices: DeviceCommands;
 }
 
 export class Pairing {
@@ -66,12 +67,25 @@ export class Pairing {
   }
 
   async redeem(by: string, pin: string, token: string): Promise<Refused | null> {
-    const { names, enrolment, devices } = this.#class;
+    const { names, enrolment } = this.#class;
     const joining = names.deviceWith(token)?.own.pseudonyms ?? [];
     const used = { type: 'pin-used', by, pin: this.#hashOf(pin), token } as const;
     const refusal = await enrolment.tryEdit((enrolled) => withPairing(enrolled, by, token), used);
-    if (refusal === null) await devices.afterPairing(joining);
+    if (refusal === null) await this.afterPairing(joining);
     return refusal;
+  }
+
+  /** Paired devices share one seat and one name. Pages that had entered as another of the pseudonyms enter again. */
+  async afterPairing(joined: readonly string[]): Promise<void> {
+    const { log, names, presence, enrolment } = this.#class;
+    const paired = pairedWithPseudonym(names.register, joined[0] ?? '');
+    if (paired === null) return;
+    const kept = studentAmong(log.decided, paired, paired);
+    const others = paired.pseudonyms.filter((who) => who !== kept);
+    const students = others.filter((who) => log.decided.students.has(who));
+    if (students.length > 0) await log.record({ type: 'went-home', students });
+    presence.dismiss('moved', ({ who }) => others.includes(who));
+    await enrolment.takeName(joined);
   }
 
   #open(): readonly Offered[] {
@@ -103,4 +117,10 @@ export class Pairing {
   #hashOf(pin: string): string {
     return this.#deps.ids.tokenHash(`${this.#class.log.code} ${pin}`);
   }
+}
+
+export function pairedWithPseudonym(register: Register, who: string): StudentRecord | null {
+  const record = recordOf(register, who);
+  const part = partIn(record, who);
+  return record && part && pairedWith(record, part);
 }

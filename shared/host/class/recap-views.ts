@@ -1,7 +1,7 @@
 /** Builds the recap that one member of the teaching team may see. */
 import type { ClassState } from '../../class/model/class.ts';
 import { workIn } from '../../class/model/evidence.ts';
-import { recordsIn } from '../../class/students/records.ts';
+import { recordsIn, nameIn } from '../../class/students/records.ts';
 import type { RecordId, Student } from '../../class/model/people.ts';
 import type { Teacher } from '../../class/model/team.ts';
 import { chronicleOf } from '../../class/parts/chronicle.ts';
@@ -9,19 +9,18 @@ import type { GameDigest } from '../../class/recap/game-digest.ts';
 import { taughtSteps } from '../../class/recap/taught-steps.ts';
 import { scopeOfGame, sessionsIn } from '../../class/state/games.ts';
 import { sittingOf, sittingsOf } from '../../class/state/sittings.ts';
-import { nameIn } from '../../class/students/records.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { conceptOfRule, type Concept } from '../../learning/questions/concepts.ts';
 import type { RecapGame, RecapSitting, RecapView } from '../../wire/recap-view.ts';
 import type { ClassNames } from './class-names.ts';
 import type { Recaps } from './recaps.ts';
-import type { Team } from './team.ts';
+import type { TeamAccess } from './team-access.ts';
 
 interface ViewedClass {
   readonly protocols: Outlined;
   readonly state: ClassState;
   readonly names: ClassNames;
-  readonly team: Team;
+  readonly access: TeamAccess;
   readonly recaps: Recaps;
 }
 
@@ -35,16 +34,20 @@ export async function recapView(
   meeting: number,
   number?: number,
 ): Promise<RecapView | null> {
-  const { protocols, names, team, recaps } = viewed;
+  const { protocols, names, access, recaps } = viewed;
   const sittings = sittingsFor(viewed, teacher, meeting);
   const sitting = sittings.findLast((one) => one.number === (number ?? one.number));
   if (sitting === undefined) return null;
-  const { state, games: digests, moments } = await recaps.gather(sitting.number, (one) => team.seesGame(teacher, one));
+  const {
+    state,
+    games: digests,
+    moments,
+  } = await recaps.gather(sitting.number, (one) => access.seesGame(teacher, one));
 
   const named: Record<RecordId, string | null> = {};
   const recordOf: RecordOf = (student) => {
     const record = student === null || state.deleted.has(student) ? null : names.recordOf(student);
-    if (record === null || !team.sees(teacher, record.id)) return null;
+    if (record === null || !access.sees(teacher, record.id)) return null;
     named[record.id] ??= nameIn(record, names.of);
     return record.id;
   };
@@ -80,12 +83,12 @@ const isOwnSitting = ({ sections }: Teacher, { section }: RecapSitting): boolean
   sections === null || sections.includes(section ?? '');
 
 /** The sittings that have begun. An assistant sees their sections' sittings, and any other in which their students played. */
-function sittingsFor({ state, team }: ViewedClass, teacher: Teacher, meeting: number): readonly RecapSitting[] {
+function sittingsFor({ state, access }: ViewedClass, teacher: Teacher, meeting: number): readonly RecapSitting[] {
   return sittingsOf(state, meeting).flatMap((number) => {
     const { began } = state.term.ended[number - 1] ?? state.term;
     const sitting = { number, section: sittingOf(state, number).section, began };
     const sessions = sessionsIn(state, { meeting: number });
-    const hasOwnGame = sessions.some((session) => team.seesGame(teacher, session));
+    const hasOwnGame = sessions.some((session) => access.seesGame(teacher, session));
     return hasOwnGame || (began !== null && isOwnSitting(teacher, sitting)) ? [sitting] : [];
   });
 }

@@ -13,7 +13,6 @@ import { sessionsIn } from '../../class/state/games.ts';
 import { protocolOfSitting } from '../../class/state/sittings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassDeps } from './deps.ts';
 import { candidatesIn, tryMoments } from './discussion-subject.ts';
 import {
@@ -25,25 +24,36 @@ import {
   type StoppedMoves,
 } from './finished-games.ts';
 import type { GameMarker } from './game-marker.ts';
-import { readDigests, writeDigests, type Digests } from './snapshots.ts';
+import { digestsStream } from '../base/stream-names.ts';
+import { readCache, writeCache } from './caches.ts';
+import type { MarksLog } from './marks-types.ts';
 
 /** So that the judge has the next game while the last is digested. */
 const READ_AT_ONCE = 4;
 
+/** What a sitting's recap needs of its games. */
+interface Digests {
+  /** By session. */
+  readonly games: ReadonlyMap<string, GameDigest>;
+  readonly moments: readonly WorthShowing[];
+}
+
 const NO_DIGESTS: Digests = { games: new Map(), moments: [] };
 
 export class Recaps {
-  readonly #log: ClassLog;
+  readonly #log: MarksLog;
   readonly #marker: GameMarker;
+  readonly #cacheVersion: string;
   readonly #deps: ClassDeps;
   /** A second reader waits for the first, and then finds the digests stored. */
   readonly #inTurn = oneAtATime();
   /** The current sitting's digests, which aren't stored while games are added to them. */
   #current = NO_DIGESTS;
 
-  constructor(log: ClassLog, marker: GameMarker, deps: ClassDeps) {
+  constructor(log: MarksLog, marker: GameMarker, cacheVersion: string, deps: ClassDeps) {
     this.#log = log;
     this.#marker = marker;
+    this.#cacheVersion = cacheVersion;
     this.#deps = deps;
   }
 
@@ -73,19 +83,28 @@ export class Recaps {
 
   #digestsOf(sitting: number): Promise<Digests> {
     return this.#inTurn(async () => {
-      const { store } = this.#deps;
-      const { code, writer } = this.#log;
+      const { writer } = this.#log;
       const isOver = sitting < this.#log.state.meeting;
-      const stored = isOver ? await readDigests(store, code, sitting) : null;
+      const stored = isOver ? await this.#read(sitting) : null;
       const known = stored ?? this.#current;
       const games = await this.#gamesOf(sitting, known.games);
       const isSame = games.size === known.games.size && [...games.keys()].every((one) => known.games.has(one));
       if (writer.closed || (isSame && (stored !== null || !isOver))) return { ...known, games };
       const digests = { games, moments: await this.#momentsIn(sitting, games) };
-      if (isOver) await writeDigests(store, code, sitting, digests);
+      if (isOver) await this.#write(sitting, digests);
       else this.#current = digests;
       return digests;
     });
+  }
+
+  async #read(sitting: number): Promise<Digests | null> {
+    const stream = digestsStream(this.#log.code, sitting);
+    return (await readCache<Digests>(this.#deps.store, stream, this.#cacheVersion))?.value ?? null;
+  }
+
+  async #write(sitting: number, digests: Digests): Promise<void> {
+    const value = { ...digests, length: digests.games.size };
+    await writeCache(this.#deps.store, digestsStream(this.#log.code, sitting), this.#cacheVersion, value);
   }
 
   /** Digests the sitting's finished games that aren't `known` yet. */

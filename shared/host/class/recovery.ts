@@ -14,6 +14,7 @@ import { classStream, roomStream, rosterStream } from '../base/stream-names.ts';
 import { pseudonymsIn } from './class-names.ts';
 import { readClass, type ReadingDeps } from './snapshots.ts';
 import { accountTiesIn } from './team-accounts.ts';
+import { peopleIn } from '../../class/state/assignments.ts';
 
 export interface StoredClassSummary {
   readonly code: string;
@@ -35,7 +36,7 @@ export async function summariseClass(deps: ReadingDeps, code: string): Promise<S
   if (state?.rehearsal !== null) return null;
   const names = await store.names(classStream(code));
   const roster = await store.names(rosterStream(code));
-  const register = registerFromRows(roster, pseudonymsIn(state), (who) => names.get(who) ?? null);
+  const register = registerFromRows(roster, pseudonymsIn(state, peopleIn(state)), (who) => names.get(who) ?? null);
   const colleagues = state.team?.filter(({ revoked }) => !revoked).length ?? 0;
   const ties = (await accountTiesIn(store, code)).filter(({ link }) => teacherByToken(state, link) === OWNER);
   return {

@@ -5,8 +5,7 @@ import { DELETING_DAYS, FOR_GOOD } from '../../class/state/games.ts';
 import { meetingsIn } from '../../class/state/meeting-list.ts';
 import type { RetentionDays } from '../../wire/class-view.ts';
 import type { HostLimits } from '../base/deps.ts';
-
-export const DAY_MS = 86_400_000;
+import { DAY_MS } from './days.ts';
 
 /** A class that has nothing to lose is deleted after this long without use. */
 const EMPTY_CLASS_DAYS = 180;

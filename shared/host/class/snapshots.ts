@@ -15,23 +15,11 @@ import { chunksSize, type Store, type StoredChunk } from '../base/store.ts';
 import { classStream, digestsStream, shelfStream, snapshotStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { assignmentViews } from './assignment-views.ts';
-import { packToLines, unpackFromLines } from './packed-text.ts';
-import type { GameDigest } from '../../class/recap/game-digest.ts';
-import type { WorthShowing } from '../../class/recap/worth-showing.ts';
+import { readCache, writeCache } from './caches.ts';
 
 /** Raise this whenever the same log would give another state, other shelves or other digests. A golden test says when. */
 export const SNAPSHOT_VERSION = 9;
-const VERSION = `${SNAPSHOT_VERSION} ${Object.keys(NO_CLASS).join(' ')}`;
-/** Characters in one stored row. SQLite reads a whole row of names to compare its key, so a huge row slows every search. */
-const ROW = 16 * 1024;
-const SURROGATE = /[\ud800-\udfff]/g;
-
-/** The first row of a cache: the length of the log when it was written, and the size of each of its lines in characters. */
-interface Head {
-  readonly version: string;
-  readonly length: number;
-  readonly sizes: readonly number[];
-}
+export const CACHE_VERSION = `${SNAPSHOT_VERSION} ${Object.keys(NO_CLASS).join(' ')}`;
 
 export interface ReadingDeps {
   readonly protocols: Outlined;
@@ -84,7 +72,7 @@ export async function foldClassLog(
 
 export async function readClass(deps: ReadingDeps, code: string): Promise<StoredLog | null> {
   const { protocols, store } = deps;
-  const cached = await readCache<Snapshot & Digest>(store, snapshotStream(code));
+  const cached = await readCache<Snapshot & Digest>(store, snapshotStream(code), CACHE_VERSION);
   if (cached !== null) {
     const { value: snapshot, bulk } = cached;
     const { state, length, size, last, homework, people } = snapshot;
@@ -123,34 +111,18 @@ async function continued(deps: ReadingDeps, from: StoredLog, tail: StoredChunk):
 /** Resolves to the snapshot's size in characters. */
 export function writeSnapshot(protocols: Outlined, store: Store, code: string, snapshot: Snapshot): Promise<number> {
   const digest: Digest = { homework: assignmentViews(protocols, snapshot.state), people: peopleIn(snapshot.state) };
-  return writeCache(store, snapshotStream(code), { ...snapshot, ...digest });
+  return writeCache(store, snapshotStream(code), CACHE_VERSION, { ...snapshot, ...digest });
 }
 
 /** `length`: the lines that the log had when the shelf was written. */
 export type StoredShelf = ArchiveShelf & { readonly length: number };
 
 export async function readShelf(store: Store, code: string, scope: Scope): Promise<StoredShelf | null> {
-  return (await readCache<StoredShelf>(store, shelfStream(code, scopeKey(scope))))?.value ?? null;
+  return (await readCache<StoredShelf>(store, shelfStream(code, scopeKey(scope)), CACHE_VERSION))?.value ?? null;
 }
 
 export async function writeShelf(store: Store, code: string, scope: Scope, shelf: StoredShelf): Promise<void> {
-  await writeCache(store, shelfStream(code, scopeKey(scope)), shelf);
-}
-
-/** What a sitting's recap needs of its games. */
-export interface Digests {
-  /** By session. */
-  readonly games: ReadonlyMap<string, GameDigest>;
-  readonly moments: readonly WorthShowing[];
-}
-
-export async function readDigests(store: Store, code: string, sitting: number): Promise<Digests | null> {
-  return (await readCache<Digests>(store, digestsStream(code, sitting)))?.value ?? null;
-}
-
-export async function writeDigests(store: Store, code: string, sitting: number, digests: Digests): Promise<void> {
-  const value = { ...digests, length: digests.games.size };
-  await writeCache(store, digestsStream(code, sitting), value);
+  await writeCache(store, shelfStream(code, scopeKey(scope)), CACHE_VERSION, shelf);
 }
 
 export async function removeCaches(store: Store, code: string, scopes: readonly Scope[]): Promise<void> {
@@ -159,47 +131,4 @@ export async function removeCaches(store: Store, code: string, scopes: readonly 
     await store.remove(shelfStream(code, scopeKey(scope)));
     if ('meeting' in scope) await store.remove(digestsStream(code, scope.meeting));
   }
-}
-
-/** A cache is stored in the name rows of an empty stream, because every store can replace those atomically. */
-async function writeCache(store: Store, stream: string, value: { readonly length: number }): Promise<number> {
-  // A row must not end in the middle of a character.
-  const lines = packToLines(value).map((line) =>
-    line.replaceAll(SURROGATE, (half) => `\\u${half.charCodeAt(0).toString(16)}`),
-  );
-  const head: Head = { version: VERSION, length: value.length, sizes: lines.map(({ length }) => length) };
-  const rows = new Map([['head', JSON.stringify(head)]]);
-  for (const [i, line] of lines.entries()) {
-    for (let at = 0; at < line.length; at += ROW) rows.set(keyOf(head, i, at), line.slice(at, at + ROW));
-  }
-  await store.setNames(stream, rows);
-  return bulkOf(head);
-}
-
-/** Null unless the cache is complete. A store leaves out a row whose checksum is wrong. */
-async function readCache<Value>(store: Store, stream: string): Promise<{ value: Value; bulk: number } | null> {
-  try {
-    const rows = await store.names(stream);
-    const head = JSON.parse(rows.get('head') ?? 'null') as Head | null;
-    if (head?.version !== VERSION) return null;
-    const lines = head.sizes.map((size, i) => {
-      // Unlike `join`, this copies nothing until the line is parsed.
-      let line = '';
-      for (let at = 0; at < size; at += ROW) line += rows.get(keyOf(head, i, at)) ?? '';
-      return line;
-    });
-    const isWhole = lines.every(({ length }, i) => length === head.sizes[i]);
-    return isWhole ? { value: unpackFromLines(lines) as Value, bulk: bulkOf(head) } : null;
-  } catch {
-    return null;
-  }
-}
-
-/** A row's key includes the log's length at the time of writing, because a repair may recover rows of two different writes. */
-function keyOf({ length }: Head, line: number, at: number): string {
-  return `${length}/${line}/${at}`;
-}
-
-function bulkOf({ sizes }: Head): number {
-  return sizes.reduce((sum, size) => sum + size, 0);
 }

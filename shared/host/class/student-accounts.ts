@@ -15,16 +15,16 @@ import { MAX_NAMES, tidyName } from '../../engine/room/names.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Requests } from '../../wire/schemas.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import type { Admission } from './admission.ts';
+import type { PeopleLog } from './people-types.ts';
 
 type WaitingCommand = NonNullable<Requests['waitingAccounts']['command']>;
 
 export class StudentAccounts {
-  readonly #log: ClassLog;
+  readonly #log: PeopleLog;
   readonly #names: ClassNames;
   readonly #enrolment: Enrolment;
   readonly #admission: Admission;
@@ -32,7 +32,7 @@ export class StudentAccounts {
   /** Serialises the decisions, because two instructors may decide on the same account at once. */
   readonly #inTurn = oneAtATime();
 
-  constructor(log: ClassLog, names: ClassNames, enrolment: Enrolment, admission: Admission, deps: ClassDeps) {
+  constructor(log: PeopleLog, names: ClassNames, enrolment: Enrolment, admission: Admission, deps: ClassDeps) {
     this.#log = log;
     this.#names = names;
     this.#enrolment = enrolment;

@@ -13,7 +13,7 @@ import { sectionLookup } from '../../class/students/sections.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { OnCommit } from '../base/stream-writer.ts';
 import type { Room } from '../room/room.ts';
-import { payerOf, type ClassLog, type HostClassDecision } from './class-log.ts';
+import { payerOf, type WholeLog, type HostClassDecision } from './class-log.ts';
 import { withCountedVotes } from '../../class/marks/meeting-work.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
@@ -25,6 +25,8 @@ import type { TermTracker } from './term-keeper.ts';
 import type { SubjectSource } from '../../class/steps/step-rules.ts';
 import { pairedWith } from '../../class/students/devices.ts';
 import { partIn } from '../../class/students/records.ts';
+import { battlesResult } from '../../class/marks/battles-result.ts';
+import type { MeetingsLog, MeetingsHooks } from './meetings-types.ts';
 
 /** The instructor's rate limit is higher, because they act for a whole class. */
 const PAYER = { who: 'instructor', times: 8 };
@@ -43,7 +45,7 @@ interface Gathered extends Pick<DecisionContext, 'subject' | 'recalled'> {
 }
 
 interface Parts {
-  readonly log: ClassLog;
+  readonly log: WholeLog;
   readonly rooms: ClassRooms;
   readonly presence: ClassPresence;
   readonly term: TermTracker;
@@ -52,7 +54,7 @@ interface Parts {
 }
 
 export class TeachingCommands {
-  readonly #log: ClassLog;
+  readonly #log: WholeLog;
   readonly #rooms: ClassRooms;
   readonly #presence: ClassPresence;
   readonly #term: TermTracker;
@@ -120,16 +122,23 @@ export class TeachingCommands {
     const counted = withCountedVotes(this.#log.decided, this.#names.register);
     const state = { ...counted, plan: shownAgenda(counted.plan) };
     return isDiscussStep(state)
-      ? { ok: true, moments: await shortlistOf(this.#reading, state) }
+      ? { ok: true, moments: await shortlistOf(this.#reading(state), state) }
       : refused('no-discussion');
   }
 
   preview(moment: GameMoment): Promise<readonly ShortlistEntry[]> {
-    return previewOf(this.#reading, this.#log.state, moment);
+    const { state } = this.#log;
+    return previewOf(this.#reading(state), state, moment);
   }
 
-  get #reading(): ClassDeps & Pick<ClassLog, 'archive'> & Pick<ClassNames, 'register'> {
-    return { ...this.#deps, archive: this.#log.archive, register: this.#names.register };
+  /** What a search for a discussion needs beside `state`. */
+  #reading(state: ClassState): ClassDeps & Pick<MeetingsLog, 'archive'> & Pick<MeetingsHooks, 'leadingConcepts'> {
+    const { register } = this.#names;
+    const leadingConcepts = (): readonly string[] => {
+      const result = state.tracksRules ? battlesResult(this.#deps.protocols, state, register) : null;
+      return result?.needWork.map(({ concept }) => concept) ?? [];
+    };
+    return { ...this.#deps, archive: this.#log.archive, leadingConcepts };
   }
 
   /** A sitting's marks are final, so its games are ended and marked first. If storing that fails, the sitting continues. */
@@ -189,7 +198,8 @@ export class TeachingCommands {
     // End the games: a question without a shortlist fills every phone, so nobody could give last orders.
     if (source === 'best' && !areGamesPaused(this.#log.decided.plan)) endGames(rooms);
     await this.#markGames(rooms);
-    return (source === 'best' ? bestSubject : highlightedSubject)(this.#reading, this.#log.decided);
+    const { decided } = this.#log;
+    return (source === 'best' ? bestSubject : highlightedSubject)(this.#reading(decided), decided);
   }
 
   /** Games that have just been ended can be discussed too. The moves that the referee stopped are known from the marks. */

@@ -9,7 +9,7 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Store } from '../base/store.ts';
 import { personStream, teamAccountsStream } from '../base/stream-names.ts';
-import type { ClassLog } from './class-log.ts';
+import type { PeopleLog } from './people-types.ts';
 
 export interface AccountTie {
   readonly person: string;
@@ -21,12 +21,12 @@ export interface AccountTie {
 }
 
 export class TeamAccounts {
-  readonly #log: ClassLog;
+  readonly #log: PeopleLog;
   readonly #store: Store;
   /** Serialises the writes. A row is written before its token, and must not be pruned as stale in between. */
   readonly #inTurn = oneAtATime();
 
-  constructor(log: ClassLog, store: Store) {
+  constructor(log: PeopleLog, store: Store) {
     this.#log = log;
     this.#store = store;
   }

@@ -7,17 +7,17 @@ import type { ClassState, CommandOf } from '../../class/model/class.ts';
 import { hasUnstoredGrades } from '../../class/state/games.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import { classStream } from '../base/stream-names.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { ClassDeps } from './deps.ts';
-import { DAY_MS } from './retention-policy.ts';
+import { DAY_MS } from './days.ts';
 import { isGuest, sittingOf } from '../../class/state/sittings.ts';
 import { homeworkGrade, legacyGradesOf } from './single-grades.ts';
+import type { MarksLog } from './marks-types.ts';
 
 export class TermTracker {
-  readonly #log: ClassLog;
+  readonly #log: MarksLog;
   readonly #presence: ClassPresence;
   readonly #marker: GameMarker;
   readonly #names: ClassNames;
@@ -25,7 +25,7 @@ export class TermTracker {
   /** The sitting of another section that each student was turned away from. After a restart, they must ask again. */
   readonly #turnedAway = new Map<Student, number>();
 
-  constructor(log: ClassLog, presence: ClassPresence, marker: GameMarker, names: ClassNames, deps: ClassDeps) {
+  constructor(log: MarksLog, presence: ClassPresence, marker: GameMarker, names: ClassNames, deps: ClassDeps) {
     this.#log = log;
     this.#presence = presence;
     this.#marker = marker;

@@ -4,14 +4,14 @@ import type { Authorship } from '../../class/model/team.ts';
 import { isRegisterFull } from '../../class/students/stored-records.ts';
 import { isStaleUpload, withoutColumn, withUpload, type UploadCommand } from '../../class/students/uploaded-marks.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
-import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
+import type { MarksLog } from './marks-types.ts';
 
 export class GradebookUploads {
-  readonly #log: ClassLog;
+  readonly #log: MarksLog;
   readonly #names: ClassNames;
 
-  constructor(log: ClassLog, names: ClassNames) {
+  constructor(log: MarksLog, names: ClassNames) {
     this.#log = log;
     this.#names = names;
   }

@@ -4,7 +4,8 @@ import { scopesOf } from '../../class/shelves.ts';
 import { hasUnstoredGrades } from '../../class/state/games.ts';
 import { classStream, rosterStream, sessionStream } from '../base/stream-names.ts';
 import { removeClass, streamsUsedBy } from '../class/class-removal.ts';
-import { classDays, DAY_MS, gameDays, withSchedule } from '../class/retention-policy.ts';
+import { classDays, gameDays, withSchedule } from '../class/retention-policy.ts';
+import { DAY_MS } from '../class/days.ts';
 import { readClass } from '../class/snapshots.ts';
 import { lastUse, setAllDue, type Sweep } from './review.ts';
 

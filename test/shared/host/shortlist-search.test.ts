@@ -32,6 +32,7 @@ test('a class’s shortlist of games to discuss starts with one that broke agree
     store: { read },
     clock: { soon: setImmediate },
     log: { error: ({ error }) => expect.fail(error) },
+    leadingConcepts: () => [],
     verdicts: {
       on: (session) => Promise.resolve(games[session].judged),
       isOver: () => Promise.resolve(true),

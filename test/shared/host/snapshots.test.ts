@@ -17,7 +17,7 @@ import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { classStream, shelfStream, snapshotStream } from '#shared/host/base/stream-names.ts';
 import { assignmentViews } from '#shared/host/class/assignment-views.ts';
-import { ClassLog } from '#shared/host/class/class-log.ts';
+import { WholeLog } from '#shared/host/class/class-log.ts';
 import { ClassPresence } from '#shared/host/class/class-presence.ts';
 import type { ClassDeps } from '#shared/host/class/deps.ts';
 import { packToLines, unpackFromLines } from '#shared/host/class/packed-text.ts';
@@ -46,24 +46,24 @@ const textOf = (value: unknown): string =>
   JSON.stringify(value, (_, one: unknown) => (isMap(one) || one instanceof Set ? [...one] : one));
 
 /** The limit is so small that a snapshot is due every few commands. */
-async function opened(store: Store): Promise<ClassLog> {
+async function opened(store: Store): Promise<WholeLog> {
   const both = { protocols: PROTOCOLS, store, clock: systemClock, metrics: NO_METRICS };
   const commit = new GroupCommit({ ...both, onError: () => undefined });
   const log = { warn: () => undefined, error: () => undefined };
   const deps = { ...both, commit, log, limits: { ...LIMITS, classLog: 80_000 } } as unknown as ClassDeps;
   const stored = (await readClass(deps, 'C')) ?? NO_LOG;
-  return new ClassLog('C', deps, stored, {
+  return new WholeLog('C', deps, stored, {
     history: () => new ClassPresence(deps.clock, () => null).history,
     changed: () => undefined,
     outdated: () => undefined,
   });
 }
 
-function append(log: ClassLog, events: readonly ClassEvent[], id: string | null = null): Promise<unknown> {
+function append(log: WholeLog, events: readonly ClassEvent[], id: string | null = null): Promise<unknown> {
   return new Promise((resolve) => log.run(id, null, () => ({ ok: true, events }), resolve));
 }
 
-async function taught(store: Store, shape = SHAPE): Promise<{ log: ClassLog; whole: ClassState }> {
+async function taught(store: Store, shape = SHAPE): Promise<{ log: WholeLog; whole: ClassState }> {
   const batches = syntheticTerm('a term', shape);
   const log = await opened(store);
   await append(log, batches.flat());
@@ -106,7 +106,7 @@ function atHand(state: ClassState): string {
   ]);
 }
 
-async function expectSame(log: ClassLog, whole: ClassState): Promise<void> {
+async function expectSame(log: WholeLog, whole: ClassState): Promise<void> {
   expect(atHand(log.state)).toBe(atHand(whole));
   for (const scope of scopesOf(whole)) {
     const posed = new RegExp('meeting' in scope ? `^ticket-${scope.meeting}-` : `^homework-${scope.assignment}-`);
@@ -131,7 +131,7 @@ test.each(isLong ? ['a', 'b', 'c', 'd'] : ['a'])(
     const written: [string, ReadonlyMap<string, string>][] = [];
     let life = 0;
     /** A crashed server writes nothing more, so it may leave a shelf without its snapshot. */
-    const start = (): Promise<ClassLog> => {
+    const start = (): Promise<WholeLog> => {
       const own = (life += 1);
       const setNames: Store['setNames'] = async (stream, names) => {
         await new Promise(setImmediate);
