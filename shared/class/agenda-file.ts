@@ -6,12 +6,11 @@ import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { FullProtocol } from '../full-protocol.ts';
 import { protocolIn, protocolIdOf, findProtocol, type Named } from '../engine/game/protocol-id.ts';
 import { isObject } from '../engine/game/record-validation.ts';
-import { AGENDA_LIMITS, type MeetingStep } from './model/agenda.ts';
+import { AGENDA_LIMITS, withoutDebriefs, type MeetingStep } from './model/agenda.ts';
 import { stepRefusal, agendaSchema, rulesOf } from './steps/table.ts';
 import { picturesIn } from '../files/picture.ts';
 import { readPicture } from './pictures.ts';
 import type { RichTextFlag } from './model/questions.ts';
-import { withoutDebriefs } from './model/agenda.ts';
 
 export const AGENDA_FORMAT = 'three-armies-plan';
 export const CLASS_FORMAT = 'three-armies-class';

@@ -3,7 +3,7 @@
  * is a rehearsal. Only this browser knows which class it rehearses.
  */
 import type { RehearsalStatus } from '#shared/class/parts/team.ts';
-import type { MeetingStep } from '#shared/class/model/agenda.ts';
+import { withoutDebriefs, type MeetingStep } from '#shared/class/model/agenda.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
@@ -17,7 +17,6 @@ import { openSocket } from '../../platform/net/open-socket.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { currentKey } from './meeting-list.ts';
 import { traitsOf } from '#shared/class/model/step-traits.ts';
-import { withoutDebriefs } from '#shared/class/model/agenda.ts';
 
 const RENEW_MS = 2000;
 /** A silent tab counts as crashed after this long. A background tab may run its timers only once a minute. */

@@ -2,11 +2,10 @@
 import type { RuleId } from '../../engine/game/verdict.ts';
 import type { Concept, Misconception } from '../../learning/questions/concepts.ts';
 import { grouped } from '../collections.ts';
-import { isUnanswered, type Evidence, type Work, countedActivities } from '../model/evidence.ts';
+import { isUnanswered, countedActivities, type Evidence, type Work, type StepActivity } from '../model/evidence.ts';
 import type { ClassState } from '../model/class.ts';
 import { conceptsNeedingWork, isMissed, type Standings } from './standing.ts';
 import { currentTraits } from '../model/step-traits.ts';
-import type { StepActivity } from '../model/evidence.ts';
 
 /** Every student is credited with this many right attempts, so that two misses in two rank below nine in ten. */
 const BENEFIT_OF_DOUBT = 3;

@@ -20,6 +20,8 @@ import {
   stepId,
   withCampaignBriefing,
   withNextPuzzles,
+  isHeldBack,
+  momentsOfStep,
   type GamesStatus,
   type PinnedScreen,
   type Agenda,
@@ -40,8 +42,6 @@ import { isStale, reviseMeeting } from './meeting-list.ts';
 import { withProtocol } from './rooms.ts';
 import { newSeed } from '../../engine/room/campaign.ts';
 import { generatorField, newestGenerator } from '../../learning/questions/question.ts';
-import { isHeldBack } from '../model/agenda.ts';
-import { momentsOfStep } from '../model/agenda.ts';
 
 interface Planning {
   state: {

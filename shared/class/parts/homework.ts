@@ -4,7 +4,7 @@ import { findProtocol } from '../../engine/game/protocol-id.ts';
 import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import type { Lesson } from '../../learning/lessons/lesson.ts';
 import { allClassPuzzles } from '../../learning/puzzles/puzzles.ts';
-import { allConcepts } from '../../learning/questions/concepts.ts';
+import { allConcepts, protocolOfTopic } from '../../learning/questions/concepts.ts';
 import { withEntry } from '../collections.ts';
 import { solvableItems } from '../course-work.ts';
 import { homeworkColumnId } from '../marks/gradebook.ts';
@@ -34,7 +34,6 @@ import { assignmentIn, draftIn, homeworkCount } from '../state/assignments.ts';
 import { findMeeting, isFirstMeetingOn, meetingsIn, meetingSummaries, positionIn } from '../state/meeting-list.ts';
 import { rulesOf } from '../steps/table.ts';
 import { decideCountColumn } from './marks.ts';
-import { protocolOfTopic } from '../../learning/questions/concepts.ts';
 import { generatorField, newestGenerator } from '../../learning/questions/question.ts';
 
 interface Assignments {

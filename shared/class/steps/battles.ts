@@ -10,14 +10,13 @@ import { defaultSettings, type RoomSettings } from '../../engine/room/settings.t
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { Activity, BattleScored } from '../model/evidence.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
-import { areGamesPaused, agendaStepAt, stepId, type BattlesStep } from '../model/agenda.ts';
+import { areGamesPaused, agendaStepAt, stepId, isHeldBack, type BattlesStep } from '../model/agenda.ts';
 import { studentsOnSeat, isOnlooker, placesIn, type RoomPlaces } from '../state/seating.ts';
 import { playActivityRules } from './playing.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { gameKindIn } from '../model/step-traits.ts';
 import { memo, withEntry } from '../collections.ts';
 import type { ClassPart } from '../model/class-part.ts';
-import { isHeldBack } from '../model/agenda.ts';
 
 interface Battles {
   state: {

@@ -6,7 +6,7 @@ import { CAMPAIGN_PACES, newSeed } from '../../engine/room/campaign.ts';
 import { defaultSettings } from '../../engine/room/settings.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
-import { areGamesPaused, stepId, type MissionsStep } from '../model/agenda.ts';
+import { areGamesPaused, stepId, isHeldBack, type MissionsStep } from '../model/agenda.ts';
 import {
   botSeatsIn,
   GROUP_SIZE,
@@ -30,7 +30,6 @@ import { withEntry } from '../collections.ts';
 import { nextRoundIfPlayed } from '../seats.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import { done } from '../model/decision.ts';
-import { isHeldBack } from '../model/agenda.ts';
 
 interface Missions {
   state: {

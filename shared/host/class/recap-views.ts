@@ -1,7 +1,7 @@
 /** Builds the recap that one member of the teaching team may see. */
 import type { ClassState } from '../../class/model/class.ts';
 import { workIn } from '../../class/model/evidence.ts';
-import { recordsIn } from '../../class/students/records.ts';
+import { recordsIn, nameIn } from '../../class/students/records.ts';
 import type { RecordId, Student } from '../../class/model/people.ts';
 import type { Teacher } from '../../class/model/team.ts';
 import { chronicleOf } from '../../class/parts/chronicle.ts';
@@ -9,7 +9,6 @@ import type { GameDigest } from '../../class/recap/game-digest.ts';
 import { taughtSteps } from '../../class/recap/taught-steps.ts';
 import { scopeOfGame, sessionsIn } from '../../class/state/games.ts';
 import { sittingOf, sittingsOf } from '../../class/state/sittings.ts';
-import { nameIn } from '../../class/students/records.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { conceptOfRule, type Concept } from '../../learning/questions/concepts.ts';
 import type { RecapGame, RecapSitting, RecapView } from '../../wire/recap-view.ts';
