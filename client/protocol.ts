@@ -1,6 +1,6 @@
 /** What a protocol supplies to the page, and how the router hands that down. docs/contributors/adding-a-protocol.md is the guide. */
 import { getContext, setContext, type Component, type Snippet } from 'svelte';
-import type { Slide } from '#shared/class/model/agenda.ts';
+import type { Slide } from '#shared/class/meetings/agenda/agenda.ts';
 import type { WorkshopId } from '#shared/learning/course/course.ts';
 import type { FullProtocol, Erasable, BaseProtocol } from '#shared/full-protocol.ts';
 import type { Move } from '#shared/engine/game/commands.ts';

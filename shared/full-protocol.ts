@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { checkFields, type FieldPath } from './engine/game/schemas.ts';
-import type { TeachingPart } from './class/teaching-part.ts';
+import type { TeachingPart } from './class/evidence/teaching.ts';
 import { CALM_VALLEY } from './engine/game/network.ts';
 import type { Outline } from './engine/game/outline.ts';
 import type { Protocol } from './engine/game/protocol.ts';

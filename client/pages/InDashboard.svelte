@@ -51,7 +51,7 @@
   import { fullDayWords } from '../ui/words/dates.ts';
   import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
   import DashboardNotices from '../class/dashboard/students/DashboardNotices.svelte';
-  import { FOR_GOOD } from '#shared/class/state/games.ts';
+  import { FOR_GOOD } from '#shared/class/meetings/rooms/games.ts';
   import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 
   interface Props {

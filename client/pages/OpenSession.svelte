@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
+  import type { BlockedMove } from '#shared/class/marks/games/blocked-moves.ts';
   import { withBase } from '../platform/browser/base.ts';
   import { m } from '#messages';
   import Page from '../ui/parts/Page.svelte';

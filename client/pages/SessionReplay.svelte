@@ -8,7 +8,7 @@
   import { m } from '#messages';
   import { progress } from '../learning/progress/progress.svelte.ts';
   import { replayTargetIn } from '../replay/viewer/address.ts';
-  import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
+  import type { BlockedMove } from '#shared/class/marks/games/blocked-moves.ts';
   import { puzzleIdOfGame } from '../replay/viewer/plan-game.ts';
   import ReplayScreen from '../replay/viewer/ReplayScreen.svelte';
   import { sessionSeats, type Session } from '../replay/viewer/open-session.ts';

@@ -2,9 +2,9 @@
  * A class's games, for Past games. These are plain requests, because entering the class would mark a student as present,
  * and count as an instructor's visit, which delays the class's expiry.
  */
-import { findClassGame } from '#shared/class/state/games.ts';
-import { teacherByToken } from '#shared/class/state/students.ts';
-import { nameIn } from '#shared/class/students/records.ts';
+import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
+import { teacherByToken } from '#shared/class/people/students.ts';
+import { nameIn } from '#shared/class/people/records/records.ts';
 import { personSeated, type Seated } from '#shared/engine/game/events.ts';
 import type { GameHeader } from '#shared/engine/game/header.ts';
 import { hasMove, timesIn } from '#shared/engine/game/record.ts';

@@ -1,7 +1,7 @@
 /** Uploading a picture, and serving it to whoever knows its id (ADR 43). */
 import type { RequestHandler } from 'express';
 import type * as v from 'valibot';
-import { readPicture } from '#shared/class/pictures.ts';
+import { readPicture } from '#shared/class/base/pictures.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { pictureStream } from '#shared/host/base/stream-names.ts';
 import { storedPicture } from '#shared/host/class/class-pictures.ts';

@@ -3,7 +3,7 @@ import type { GameHeader } from '#shared/engine/game/header.ts';
 import { stripPseudonyms, type RecordEvent } from '#shared/engine/game/record.ts';
 import type { PlayerEvent } from '#shared/engine/game/redact.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
-import { findClassGame } from '#shared/class/state/games.ts';
+import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
 import { DAY_MS } from '#shared/host/class/retention-policy.ts';
 import { memberWith } from '#shared/engine/room/state.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
@@ -29,7 +29,7 @@ import type { Protocol } from '#shared/engine/game/protocol.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { storedRecord, type VerdictCache } from '#shared/host/room/verdict-cache.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
-import { teacherByToken } from '#shared/class/state/students.ts';
+import { teacherByToken } from '#shared/class/people/students.ts';
 
 export interface ShareDeps {
   readonly protocols: readonly Protocol[];

@@ -1,5 +1,5 @@
 /** Checks the designs that students hand in. A class hands in the same few, so each is searched only once. */
-import type { CheckedCommand, SubmitDesign } from '#shared/class/model/homework.ts';
+import type { CheckedCommand, SubmitDesign } from '#shared/class/homework/homework.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 
 export type JudgeDesign = (item: string, design: string) => Promise<boolean>;

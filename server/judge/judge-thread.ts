@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads';
-import { protocolOfItem } from '#shared/class/course-work.ts';
+import { protocolOfItem } from '#shared/class/homework/course-work.ts';
 import { createBirpc } from 'birpc';
 import { judgeGame } from '#shared/host/base/judge-game.ts';
 import { designPasses } from '#shared/learning/puzzles/workshop.ts';

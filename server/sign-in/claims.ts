@@ -1,6 +1,6 @@
 /** Reads a person's identity and rights from a provider's claims, under the operator's settings. */
-import type { CampusUser } from '#shared/class/model/people.ts';
-import { sameIdentifier } from '#shared/class/students/accounts.ts';
+import type { CampusUser } from '#shared/class/base/people.ts';
+import { sameIdentifier } from '#shared/class/people/records/accounts.ts';
 import { tidyText } from '#shared/engine/room/names.ts';
 import type { ClaimCondition, ProviderSettings } from './settings.ts';
 

@@ -1,5 +1,5 @@
 /** Reads the OIDC_ variables. A fault in them turns sign-in off with a message, but never stops the server. */
-import { IDENTIFIERS, type Identifiers } from '#shared/class/students/roster.ts';
+import { IDENTIFIERS, type Identifiers } from '#shared/class/people/roster/roster.ts';
 import { SIGN_IN_PAGE } from '#shared/wire/page-addresses.ts';
 
 interface Site {

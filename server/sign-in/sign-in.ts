@@ -4,7 +4,7 @@
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
 import type { Logger } from 'pino';
-import type { CampusUser } from '#shared/class/model/people.ts';
+import type { CampusUser } from '#shared/class/base/people.ts';
 import { SIGN_IN_PAGE } from '#shared/wire/page-addresses.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Answer } from '#shared/wire/wire.ts';

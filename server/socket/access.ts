@@ -2,14 +2,14 @@
  * Who may send each request (ADR 44). `Caller` checks these tables before it calls a handler, and a new request or
  * command doesn't compile without a row. A handler that answers an assistant with students filters them by `caller.sees`.
  */
-import { hasRole, type TeamRole } from '#shared/class/model/team.ts';
+import { hasRole, type TeamRole } from '#shared/class/people/team.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
 import type { ClassViewer } from '#shared/host/class/class-presence.ts';
-import { meetingSummaries } from '#shared/class/state/meeting-list.ts';
-import { teacherByToken } from '#shared/class/state/students.ts';
-import type { Sitting } from '#shared/class/model/sections.ts';
+import { meetingSummaries } from '#shared/class/meetings/meeting-list.ts';
+import { teacherByToken } from '#shared/class/people/students.ts';
+import type { Sitting } from '#shared/class/base/sections.ts';
 
 /** The minimum role for a request. The other fields say what must be within the sections of a limited assistant. */
 export interface AccessRequirement {

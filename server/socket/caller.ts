@@ -17,7 +17,7 @@ import { RequestQueue } from '../limits/request-queue.ts';
 import { classSubscriber, RoomSocket, canTakeMore, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '#shared/host/base/token-bucket.ts';
 import type { DeputyHost } from '#shared/host/room/room-view.ts';
-import type { Authorship, TeacherId } from '#shared/class/model/team.ts';
+import type { Authorship, TeacherId } from '#shared/class/people/team.ts';
 import type { DesignChecks } from '../judge/design-checks.ts';
 import type { Peer } from '../system/client-address.ts';
 import type { checkAccess } from './access.ts';

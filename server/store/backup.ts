@@ -2,7 +2,7 @@
 import { chmodSync, copyFileSync, existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
-import { isDamagedRecord } from '#shared/class/students/stored-records.ts';
+import { isDamagedRecord } from '#shared/class/people/records/stored-records.ts';
 import { isCache } from '#shared/host/base/stream-names.ts';
 import { BEYOND_REPAIR } from './correct-row.ts';
 import { lockFolder } from './folder-lock.ts';

@@ -1,7 +1,7 @@
 /** A passphrase is stored as a scrypt hash, with its own salt. */
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import { promisify } from 'node:util';
-import { tidyPassphrase } from '#shared/class/model/people.ts';
+import { tidyPassphrase } from '#shared/class/base/people.ts';
 import { oneAtATime } from '#shared/host/base/one-at-a-time.ts';
 
 const BYTES = 32;

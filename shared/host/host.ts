@@ -2,7 +2,7 @@
  * The host runs rooms and classes: in a server behind sockets, in a browser for solo play, or in a test. The code is
  * the same everywhere. All differences between these environments are passed in as arguments.
  */
-import { isTeachable } from '../class/protocol.ts';
+import { isTeachable } from '../class/base/protocol.ts';
 import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import type { Registry } from './base/registry.ts';
 import { Classes } from './class/classes.ts';

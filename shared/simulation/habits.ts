@@ -1,12 +1,12 @@
 /** How a simulated student decides: which option they pick, and which move they try first. */
-import { isOwn, type PosedClassQuestion, type PosedOwnQuestion } from '../class/model/questions.ts';
-import { playedIn, type ClassProtocols } from '../class/protocol.ts';
+import { isOwn, type PosedClassQuestion, type PosedOwnQuestion } from '../class/base/questions.ts';
+import { playedIn, type ClassProtocols } from '../class/base/protocol.ts';
 import type { Move } from '../engine/game/commands.ts';
 import type { Dice } from '../engine/game/dice.ts';
 import type { PlayerView } from '../engine/game/view.ts';
 import { protocolOfTopic, conceptOfRule, sidesOf, type Concept } from '../learning/questions/concepts.ts';
 import type { Side } from '../engine/game/outline.ts';
-import { answeredLetterId } from '../class/model/evidence.ts';
+import { answeredLetterId } from '../class/evidence/evidence.ts';
 
 /**
  * `cannot-tell` and `help-only` answer "I can't tell" wherever it is offered, and guess otherwise. `help-only` asks for

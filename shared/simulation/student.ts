@@ -2,11 +2,11 @@
  * A simulated student. It attends a class over the wire and sees only what a student's page is sent. Rehearsals and the
  * teaching benchmark use it. It has no timers: its owner calls `tick` about once a second.
  */
-import { playedIn, type ClassProtocols } from '../class/protocol.ts';
-import { votingRoundOf } from '../class/state/discussion.ts';
-import type { QuizCommand } from '../class/model/questions.ts';
-import type { QuizView } from '../class/questions/quiz.ts';
-import { answeredLetterId } from '../class/model/evidence.ts';
+import { playedIn, type ClassProtocols } from '../class/base/protocol.ts';
+import { votingRoundOf } from '../class/meetings/discussion/open-discussion.ts';
+import type { QuizCommand } from '../class/base/questions.ts';
+import type { QuizView } from '../class/evidence/quiz.ts';
+import { answeredLetterId } from '../class/evidence/evidence.ts';
 import type { Move } from '../engine/game/commands.ts';
 import { isWarnedOf } from '../engine/game/header.ts';
 import type { PlayerEvent, RedEvent } from '../engine/game/redact.ts';

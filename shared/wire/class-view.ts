@@ -1,33 +1,33 @@
 /** A class as its instructor or a student sees it. Like a room's view, it contains only the fields listed here. */
-import type { FlaggedCell } from '../class/marks/conflicts.ts';
+import type { FlaggedCell } from '../class/marks/whose-work/conflicts.ts';
 import type { CountableActivity } from '../class/marks/activities.ts';
-import type { CountingStatus } from '../class/state/counting.ts';
-import type { Person, RecordId, SeatPlace, Student } from '../class/model/people.ts';
-import type { Task, Worksheet } from '../class/model/homework.ts';
-import type { QuizView, TicketView } from '../class/questions/quiz.ts';
-import type { OwnWarmUp, WarmUpView } from '../class/steps/warm-up.ts';
+import type { CountingStatus } from '../class/meetings/participation/counting.ts';
+import type { Person, RecordId, SeatPlace, Student } from '../class/base/people.ts';
+import type { Task, Worksheet } from '../class/homework/homework.ts';
+import type { QuizView, TicketView } from '../class/evidence/quiz.ts';
+import type { OwnWarmUp, WarmUpView } from '../class/meetings/steps/warm-up.ts';
 import type { BattlesResult } from '../class/marks/battles-result.ts';
-import type { Struggle } from '../class/marks/diagnosis.ts';
+import type { Struggle } from '../class/marks/standings/help-list.ts';
 import type { WorksheetScore } from '../class/marks/scope-marks.ts';
-import type { DashboardDiscussion, StudentDiscussion } from '../class/questions/discussion-views.ts';
-import type { DiagnosedMarks, GradebookState } from '../class/model/marks.ts';
-import type { RosterEntry, StudentKey } from '../class/students/roster.ts';
+import type { DashboardDiscussion, StudentDiscussion } from '../class/meetings/discussion/discussion-views.ts';
+import type { DiagnosedMarks, GradebookState } from '../class/evidence/mark-pair.ts';
+import type { RosterEntry, StudentKey } from '../class/people/roster/roster.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { LessonRole } from '../learning/lessons/goals.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { LessonResult } from '../learning/lessons/result.ts';
-import type { StepView, AgendaView } from '../class/model/agenda.ts';
+import type { StepView, AgendaView } from '../class/meetings/agenda/agenda.ts';
 import type { RuleId, Warning } from '../engine/game/verdict.ts';
-import type { ClassSettings } from '../class/parts/rooms.ts';
-import type { RehearsalStatus } from '../class/parts/team.ts';
-import type { Colleague, Teacher } from '../class/model/team.ts';
-import type { Section, SectionDeadline, Sitting } from '../class/model/sections.ts';
-import type { MeetingKey, MeetingSummary } from '../class/model/meetings.ts';
-import type { ClassGameEntry } from '../class/state/games.ts';
-import type { PollView } from '../class/model/polls.ts';
-import type { SheetsSummary } from '../class/parts/sheets.ts';
+import type { ClassSettings } from '../class/meetings/rooms/rooms-part.ts';
+import type { RehearsalStatus } from '../class/people/team-part.ts';
+import type { Colleague, Teacher } from '../class/people/team.ts';
+import type { Section, SectionDeadline, Sitting } from '../class/base/sections.ts';
+import type { MeetingKey, MeetingSummary } from '../class/meetings/meeting.ts';
+import type { ClassGameEntry } from '../class/meetings/rooms/games.ts';
+import type { PollView } from '../class/meetings/polls/polls.ts';
+import type { SheetsSummary } from '../class/marks/progress-sheets-part.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
-import type { DealtWith, OpenMistake } from '../class/marks/open-mistake.ts';
+import type { DealtWith, OpenMistake } from '../class/meetings/open-mistake.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {

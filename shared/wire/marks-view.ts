@@ -1,20 +1,20 @@
 /** Marks and their evidence as pages see them. No view contains the seed of a question. */
 import { activitiesOf, type ActivityView } from '../class/marks/activities.ts';
-import { attemptOutcomeOf, type AttemptOutcome } from '../class/marks/marks.ts';
-import type { DiagnosedMarks, Grade, SchemeField } from '../class/model/marks.ts';
-import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/model/evidence.ts';
-import type { ClassQuestion } from '../class/model/questions.ts';
-import type { ClassState } from '../class/model/class.ts';
-import type { OwnQuestionResult } from '../class/questions/ticket-contents.ts';
-import type { MarkSum } from '../class/marks/mark-sums.ts';
+import { attemptOutcomeOf, type AttemptOutcome } from '../class/evidence/work-marks.ts';
+import type { DiagnosedMarks, Grade, SchemeField } from '../class/evidence/mark-pair.ts';
+import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/evidence/evidence.ts';
+import type { ClassQuestion } from '../class/base/questions.ts';
+import type { ClassState } from '../class/base/class.ts';
+import type { OwnQuestionResult } from '../class/meetings/ticket/ticket-contents.ts';
+import type { MarkSum } from '../class/evidence/mark-sums.ts';
 import { studentMarksIn, understandingSums } from '../class/marks/scope-marks.ts';
-import { sealedMarks } from '../class/marks/sealed-tickets.ts';
-import { ownQuestionsIn } from '../class/state/answer-keys.ts';
+import { sealedMarks } from '../class/marks/keys/sealed-tickets.ts';
+import { ownQuestionsIn } from '../class/marks/keys/answer-keys.ts';
 import { isAboutOwnGame, type Concept, type Misconception, type Topic } from '../learning/questions/concepts.ts';
 import { generateQuestion, type QuestionSources } from '../learning/questions/question.ts';
-import type { ClassNeed } from '../class/marks/class-needs.ts';
-import { conceptsNeedingWork, type Standings } from '../class/marks/standing.ts';
-import { isGradedByTicket } from '../class/state/sittings.ts';
+import type { ClassNeed } from '../class/marks/standings/class-needs.ts';
+import { conceptsNeedingWork, type Standings } from '../class/evidence/standing.ts';
+import { isGradedByTicket } from '../class/meetings/sittings.ts';
 
 export interface MarksView extends SchemeField {
   /** By student or person. Those who were offered nothing are missing. */

@@ -1,16 +1,16 @@
 /** One meeting in full, as the teaching team fetches it. Frames carry only its summary, because the projector gets them too. */
-import type { Tallies } from '../class/model/discussion.ts';
-import type { MeetingSummary } from '../class/model/meetings.ts';
-import type { AgendaView } from '../class/model/agenda.ts';
-import type { ClassQuestion } from '../class/model/questions.ts';
-import type { Section } from '../class/model/sections.ts';
-import type { ClassState } from '../class/model/class.ts';
-import type { Teacher } from '../class/model/team.ts';
-import { talliesIn } from '../class/state/discussion.ts';
-import { sittingOf, ticketSittings } from '../class/state/sittings.ts';
+import type { Tallies } from '../class/meetings/discussion/discussion.ts';
+import type { MeetingSummary } from '../class/meetings/meeting.ts';
+import type { AgendaView } from '../class/meetings/agenda/agenda.ts';
+import type { ClassQuestion } from '../class/base/questions.ts';
+import type { Section } from '../class/base/sections.ts';
+import type { ClassState } from '../class/base/class.ts';
+import type { Teacher } from '../class/people/team.ts';
+import { talliesIn } from '../class/meetings/discussion/open-discussion.ts';
+import { sittingOf, ticketSittings } from '../class/meetings/sittings.ts';
 import type { Attendee } from '../class/marks/attendance.ts';
-import type { PastReason } from '../class/model/reasons.ts';
-import { shownSteps } from '../class/state/shown-agenda.ts';
+import type { PastReason } from '../class/meetings/discussion/reason.ts';
+import { shownSteps } from '../class/meetings/agenda/shown-agenda.ts';
 
 export type MeetingWithSteps = MeetingSummary & Pick<AgendaView, 'steps'>;
 

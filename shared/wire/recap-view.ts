@@ -1,11 +1,11 @@
 /** The recap of one sitting, as the teaching team fetches it. It knows students by the ids of their records. */
-import type { RecordId } from '../class/model/people.ts';
-import type { Section } from '../class/model/sections.ts';
-import type { Chronicle } from '../class/parts/chronicle.ts';
+import type { RecordId } from '../class/base/people.ts';
+import type { Section } from '../class/base/sections.ts';
+import type { Chronicle } from '../class/recap/chronicle-part.ts';
 import type { GameDigest } from '../class/recap/game-digest.ts';
 import type { TaughtStep } from '../class/recap/taught-steps.ts';
 import type { WorthShowing } from '../class/recap/worth-showing.ts';
-import type { ClassGameEntry } from '../class/state/games.ts';
+import type { ClassGameEntry } from '../class/meetings/rooms/games.ts';
 
 export interface RecapGame extends GameDigest, Pick<ClassGameEntry, 'session' | 'at' | 'battle' | 'night'> {
   /** The number of its room. */

@@ -1,5 +1,5 @@
 /** Why a request is not carried out. Codes are stable; each has a sentence in every language. */
-import type { ClassRefusal } from '../class/model/decision.ts';
+import type { ClassRefusal } from '../class/base/decision.ts';
 import type { RefusalCode } from '../engine/game/refusal.ts';
 import type { RoomRefusal } from '../engine/room/commands.ts';
 import { isNamesake, sameName } from '../engine/room/names.ts';

@@ -1,6 +1,6 @@
 /** Schemas for all client requests. One unknown key or wrong value refuses the whole request. */
 import * as v from 'valibot';
-import type { StudentCommand } from '../class/model/class.ts';
+import type { StudentCommand } from '../class/base/class.ts';
 import type { RoomCommand } from '../engine/room/commands.ts';
 import { isEngineCommand, type Move } from '../engine/game/commands.ts';
 import { checkFields, letterId, durationSchema, number, wholeNumber, seat } from '../engine/game/schemas.ts';
@@ -9,8 +9,8 @@ import { MAX_ARMIES } from '../engine/game/seats.ts';
 import { JOIN_CODE_PATTERN, normalizeCode } from '../engine/room/typed-text.ts';
 import { anySettingsSchema, type SettingsSchema } from '../engine/room/settings-schema.ts';
 import { SPEEDS } from '../engine/room/settings.ts';
-import { agendaSchema } from '../class/steps/table.ts';
-import { SESSIONS_AT_ONCE } from '../class/marks/activity-by-person.ts';
+import { agendaSchema } from '../class/meetings/steps/table.ts';
+import { SESSIONS_AT_ONCE } from '../class/marks/games/activity-by-person.ts';
 import { FOLLOWER_STATES, LONGEST_PACKED_LINE, PICTURE_MODES, type DebriefCursor } from './debrief.ts';
 import {
   columnIdSchema,
@@ -31,9 +31,9 @@ import {
 import { REACTIONS } from '../engine/room/events.ts';
 import { classSchemas, meetingKeySchema } from './class-schemas.ts';
 import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
-import { COLLEAGUE_ID, COLLEAGUE_ROLES } from '../class/model/team.ts';
+import { COLLEAGUE_ID, COLLEAGUE_ROLES } from '../class/people/team.ts';
 import { HINT_NOTE_LENGTH } from './class-view.ts';
-import { momentSchema } from '../class/steps/step-rules.ts';
+import { momentSchema } from '../class/meetings/steps/step-rules.ts';
 
 const member = v.pipe(v.string(), v.regex(/^m[1-9]\d{0,8}$/));
 

@@ -1,14 +1,14 @@
 import * as v from 'valibot';
-import type { Activity } from '../class/model/evidence.ts';
-import { HIGHEST_BONUS, HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '../class/model/marks.ts';
-import { REASON_LIMITS, reasonLength, tidyReason } from '../class/model/reasons.ts';
-import { LONGEST_NOTE } from '../class/students/adjustments.ts';
-import type { RecordCommand } from '../class/students/records.ts';
-import type { RosterCorrection, RosterEntry } from '../class/students/roster.ts';
-import type { UploadCommand } from '../class/students/uploaded-marks.ts';
+import type { Activity } from '../class/evidence/evidence.ts';
+import { HIGHEST_BONUS, HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '../class/evidence/mark-pair.ts';
+import { REASON_LIMITS, reasonLength, tidyReason } from '../class/meetings/discussion/reason.ts';
+import { LONGEST_NOTE } from '../class/people/records/adjustments.ts';
+import type { RecordCommand } from '../class/people/records/records.ts';
+import type { RosterCorrection, RosterEntry } from '../class/people/roster/roster.ts';
+import type { UploadCommand } from '../class/marks/uploaded-marks.ts';
 import { checkFields, firstRepeat, number } from '../engine/game/schemas.ts';
 import { MAX_NAMES, tidyText } from '../engine/room/names.ts';
-import { tidyLine } from '../class/tidy-line.ts';
+import { tidyLine } from '../class/base/tidy-line.ts';
 
 export const rawName = v.pipe(v.string(), v.maxLength(200));
 export const student = v.pipe(v.string(), v.regex(/^s[1-9]\d{0,8}$/));

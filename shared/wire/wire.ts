@@ -5,21 +5,21 @@
 import type { ViewEvent } from '../engine/game/redact.ts';
 import type { Verdict } from '../engine/game/verdict.ts';
 import type { Seat } from '../engine/game/seats.ts';
-import type { BlockedMove } from '../class/marks/blocked-moves.ts';
+import type { BlockedMove } from '../class/marks/games/blocked-moves.ts';
 import type { Gradebook } from '../class/marks/gradebook.ts';
-import type { RecordId, Student } from '../class/model/people.ts';
-import type { WaitingAccountView } from '../class/students/accounts.ts';
-import type { RecordView } from '../class/students/records.ts';
-import type { RuleBreak, StudentActivity } from '../class/marks/activity-by-person.ts';
+import type { RecordId, Student } from '../class/base/people.ts';
+import type { WaitingAccountView } from '../class/people/records/accounts.ts';
+import type { RecordView } from '../class/people/records/records.ts';
+import type { RuleBreak, StudentActivity } from '../class/marks/games/activity-by-person.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
-import type { HomeworkDraft } from '../class/model/homework.ts';
-import type { Material } from '../class/model/material.ts';
+import type { HomeworkDraft } from '../class/homework/homework.ts';
+import type { Material } from '../class/material/material.ts';
 import type { JudgedExtent } from '../engine/judge/judge.ts';
-import type { DiscussionNotes, ShortlistEntry } from '../class/questions/discussion-views.ts';
-import type { ListedReason } from '../class/model/reasons.ts';
-import type { AttemptChanges } from '../class/model/puzzle-attempts.ts';
-import type { AskedQuestion, TicketGrid } from '../class/questions/ticket-answers.ts';
-import type { WorksheetView } from '../class/marks/worksheets.ts';
+import type { DiscussionNotes, ShortlistEntry } from '../class/meetings/discussion/discussion-views.ts';
+import type { ListedReason } from '../class/meetings/discussion/reason.ts';
+import type { AttemptChanges } from '../class/meetings/steps/puzzle-attempts.ts';
+import type { AskedQuestion, TicketGrid } from '../class/meetings/ticket/ticket-answers.ts';
+import type { WorksheetView } from '../class/homework/worksheets.ts';
 import type { Member } from '../engine/room/events.ts';
 import type { Refused, WireRefusal } from './refusal.ts';
 import type {
@@ -36,12 +36,12 @@ import type { MarksView, StudentMarksView, StudentWorkView } from './marks-view.
 import type { RoomCard, RoomView } from './room-view.ts';
 import type { RequestName, Requests } from './schemas.ts';
 import type { PatchFrame } from './view-patches.ts';
-import type { MarkChange } from '../class/students/mark-history.ts';
-import type { RosterEffect } from '../class/students/roster-effect.ts';
-import type { ColumnId } from '../class/model/marks.ts';
+import type { MarkChange } from '../class/people/records/mark-history.ts';
+import type { RosterEffect } from '../class/people/roster/roster-effect.ts';
+import type { ColumnId } from '../class/evidence/mark-pair.ts';
 import type { MeetingView } from './meeting-view.ts';
-import type { Standings } from '../class/marks/standing.ts';
-import type { SheetView } from '../class/parts/sheets.ts';
+import type { Standings } from '../class/evidence/standing.ts';
+import type { SheetView } from '../class/marks/progress-sheets-part.ts';
 import type { RecapView } from './recap-view.ts';
 
 /**

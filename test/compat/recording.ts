@@ -1,6 +1,6 @@
 /** What the scenario's parts and the tests share: the recorder's interface, scripted clients and room settings. */
 import { randomUUID } from 'node:crypto';
-import type { WorksheetView } from '#shared/class/marks/worksheets.ts';
+import type { WorksheetView } from '#shared/class/homework/worksheets.ts';
 import type { DashboardView, StudentView } from '#shared/wire/class-view.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
 import type { Driver } from './driver.ts';

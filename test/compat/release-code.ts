@@ -10,7 +10,7 @@ export { backUp } from '#server/store/backup.ts';
 export { heartbeatIn } from '#server/store/heartbeat-file.ts';
 export { openPostgres } from '#server/store/open-postgres.ts';
 export { sqliteStore } from '#server/store/sqlite-store.ts';
-export { writeAgendaFile } from '#shared/class/agenda-file.ts';
+export { writeAgendaFile } from '#shared/class/material/agenda-file.ts';
 export { writeClassFile } from '#shared/class/material/class-file.ts';
 export { judgeText } from '#shared/engine/judge/judge.ts';
 export { recordOfLine, sideLineOf } from '#shared/engine/replay/side-line.ts';

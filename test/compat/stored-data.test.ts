@@ -11,7 +11,7 @@ import { databaseFileIn, openDataFolder } from '#server/store/open-data-folder.t
 import { openPostgres } from '#server/store/open-postgres.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { readClassFile } from '#shared/class/material/class-file.ts';
-import { readAgendaFile } from '#shared/class/read-agenda-file.ts';
+import { readAgendaFile } from '#shared/class/material/read-agenda-file.ts';
 import { findItem } from '#shared/learning/course/course.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { sessionStream } from '#shared/host/base/stream-names.ts';

@@ -5,7 +5,7 @@ export { gradeFile } from '#client/class/dashboard/gradebook/grade-files.ts';
 export { indexByAlias } from '#client/class/dashboard/gradebook/students.ts';
 export { attemptsCsv } from '#client/class/dashboard/gradebook/attempts-csv.ts';
 export { actRowsCsv } from '#client/class/dashboard/games/acts-csv.ts';
-export { actRows } from '#shared/class/marks/acts-spreadsheet.ts';
+export { actRows } from '#shared/class/marks/games/acts-spreadsheet.ts';
 export { countedColumns } from '#shared/class/marks/gradebook.ts';
 export { readRecord } from '#shared/engine/judge/judge.ts';
 export { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';

@@ -1,5 +1,5 @@
 /** A class's campaign on the students' phones, the dashboard and the projector. */
-import { AGENDAS } from '#shared/class/model/agenda.ts';
+import { AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';

@@ -1,6 +1,6 @@
 /** From battles to homework: the instructor sees who has understood, and a student practises until they have. */
 import { newToken } from '#server/system/random-ids.ts';
-import { BATTLE_AGENDAS, presetAgendas, withIds } from '#shared/class/model/agenda.ts';
+import { BATTLE_AGENDAS, presetAgendas, withIds } from '#shared/class/meetings/agenda/agenda.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { SimulatedStudent } from '#shared/simulation/student.ts';

@@ -1,8 +1,8 @@
 /** A class that only plays: a raised hand, a mistake that outlasts its battle, a paused room, and the ending. */
 import { io } from 'socket.io-client';
 import { newToken } from '#server/system/random-ids.ts';
-import { BATTLE_AGENDAS } from '#shared/class/model/agenda.ts';
-import { isTeachable } from '#shared/class/protocol.ts';
+import { BATTLE_AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
+import { isTeachable } from '#shared/class/base/protocol.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { SimulatedStudent } from '#shared/simulation/student.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';

@@ -1,6 +1,6 @@
 /** A student's own work on a phone: the warm-up, the exit ticket and generated homework. */
 import type { Page } from '@playwright/test';
-import type { StepKind } from '#shared/class/model/agenda.ts';
+import type { StepKind } from '#shared/class/meetings/agenda/agenda.ts';
 import { moveId } from '#shared/protocols/paxos/puzzles/moves.ts';
 import { PUZZLES } from '#shared/protocols/paxos/puzzles/puzzles.ts';
 import { PAXOS_QUESTIONS } from '../support/class-state.ts';

@@ -1,5 +1,5 @@
 /** Trying a seat in a lobby or a class's waiting room. */
-import { BATTLE_AGENDAS } from '#shared/class/model/agenda.ts';
+import { BATTLE_AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';

@@ -2,7 +2,7 @@
 import { InProcessServer, type Line, type Message } from '../../tools/bench/support/in-process-server.ts';
 import { SimulatedDashboard } from '../../tools/bench/support/simulated-dashboard.ts';
 import { newToken } from '#server/system/random-ids.ts';
-import { isTeachable } from '#shared/class/protocol.ts';
+import { isTeachable } from '#shared/class/base/protocol.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { SimulatedStudent } from '#shared/simulation/student.ts';
 import { mortalStore } from './mortal-store.ts';

@@ -1,4 +1,4 @@
-import { prepareCommand } from '#shared/class/instruction.ts';
+import { prepareCommand } from '#shared/class/whole/prepared-command.ts';
 
 /** How many rooms the host must open before it decides this command. */
 export const newRoomsFor = (protocols, state, command, context) =>

@@ -1,6 +1,6 @@
 /** A class in mid-term and some rooms, saved at several stages, so that nearly every request is accepted at one of them. */
 import { newToken } from '#server/system/random-ids.ts';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import type { RoomSettings } from '#shared/engine/room/settings.ts';

@@ -1,7 +1,7 @@
 /** The state of a class, for tests of its decisions and its fold. */
-import type { ClassSettings } from '#shared/class/parts/rooms.ts';
-import { questionSet } from '#shared/class/state/assignments.ts';
-import { evolveClass } from '#shared/class/class.ts';
+import type { ClassSettings } from '#shared/class/meetings/rooms/rooms-part.ts';
+import { questionSet } from '#shared/class/homework/assignments.ts';
+import { evolveClass } from '#shared/class/whole/class.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
 import { conceptsOf } from '#shared/learning/questions/concepts.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';

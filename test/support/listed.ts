@@ -1,4 +1,4 @@
-import type { RosterEntry } from '#shared/class/students/roster.ts';
+import type { RosterEntry } from '#shared/class/people/roster/roster.ts';
 
 /** On a roster of names alone. */
 export const listed = (...names: readonly string[]): RosterEntry[] =>

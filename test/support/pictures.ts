@@ -1,5 +1,5 @@
 import { greyPng } from '../../tools/bench/support/photo.ts';
-import { readPicture, type UploadedPicture } from '#shared/class/pictures.ts';
+import { readPicture, type UploadedPicture } from '#shared/class/base/pictures.ts';
 
 /** One grey pixel, whatever size the header claims. */
 export function png(shade: number, side = 1): Buffer {

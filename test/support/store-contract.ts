@@ -1,6 +1,6 @@
 /** What every store must do, whatever it keeps its streams in. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { NO_CLASS } from '#shared/class/class.ts';
+import { NO_CLASS } from '#shared/class/whole/class.ts';
 import { readClass, writeSnapshot } from '#shared/host/class/snapshots.ts';
 import type { Append, Store } from '#shared/host/base/store.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';

@@ -1,7 +1,7 @@
 /** The log of a term, written directly and so much faster than a class could play it. Each batch is one command's events. */
-import type { ClassEvent } from '#shared/class/model/class.ts';
-import type { Evidence, Scope } from '#shared/class/model/evidence.ts';
-import { AGENDAS } from '#shared/class/model/agenda.ts';
+import type { ClassEvent } from '#shared/class/base/class.ts';
+import type { Evidence, Scope } from '#shared/class/evidence/evidence.ts';
+import { AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
 import { CLASS_DEFAULTS, PAXOS_QUESTIONS } from './class-state.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';

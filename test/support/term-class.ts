@@ -2,12 +2,12 @@
 import { pino } from 'pino';
 import { expect } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import type { ClassCommand } from '#shared/class/model/class.ts';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
+import type { ClassCommand } from '#shared/class/base/class.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
 import { cellOf } from '#shared/class/marks/gradebook.ts';
-import type { QuizView } from '#shared/class/questions/quiz.ts';
-import type { RecordCommand } from '#shared/class/students/records.ts';
-import type { RosterEntry } from '#shared/class/students/roster.ts';
+import type { QuizView } from '#shared/class/evidence/quiz.ts';
+import type { RecordCommand } from '#shared/class/people/records/records.ts';
+import type { RosterEntry } from '#shared/class/people/roster/roster.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';

@@ -1,7 +1,7 @@
 /** A capped server with all the senders of a stage connected. Its methods throw if it fails, dies or works for too long. */
 import { expect } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { traitsOf } from '#shared/class/model/step-traits.ts';
+import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
 import { CappedServer, type Report } from './capped-server.ts';
 import type { Sender, Stage } from './class-stages.ts';
 import { ConnectedSender, type Reply } from './connected-sender.ts';

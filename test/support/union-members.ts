@@ -42,7 +42,7 @@ function declaredIn(file: string, name: string) {
   const entry = path.join(ROOT, file);
   const hasClass = ts
     .createProgram([entry], OPTIONS, host)
-    .getSourceFile(path.join(ROOT, 'shared/class/model/class.ts'));
+    .getSourceFile(path.join(ROOT, 'shared/class/base/class.ts'));
   const added = AUGMENTATIONS.filter((one) => hasClass !== undefined || !one.includes('/shared/class/'));
   const program = ts.createProgram([entry, ...added], OPTIONS, host);
   const checker = program.getTypeChecker();

@@ -8,7 +8,7 @@ import { DECISION_ACTS } from '#shared/protocols/paxos/lessons/lesson.ts';
 import { MISCONCEPTIONS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { MISCONCEPTIONS as RAFT_MISCONCEPTIONS } from '#shared/protocols/raft/concepts.ts';
 import { puzzles as commitPuzzles } from '#shared/protocols/two-phase-commit/puzzles/model.ts';
-import { STEP_KINDS } from '#shared/class/steps/table.ts';
+import { STEP_KINDS } from '#shared/class/meetings/steps/table.ts';
 import type { RecordErrorCode } from '#shared/engine/game/record-error.ts';
 import { HINT_SENTENCES } from '#shared/protocols/paxos/play/hint.ts';
 import type { LessonFaultCode } from '#shared/learning/lessons/fault.ts';
@@ -182,7 +182,7 @@ const SETTING_KEYS = PROTOCOLS.flatMap(({ outline }) => Object.values(settingTab
 
 const COMMIT = 'shared/protocols/two-phase-commit';
 const GOALS = [...unionMembers('shared/learning/lessons/lesson.ts', 'Goal', 'kind'), 'budget'];
-const PLAN_FAULTS = unionMembers('shared/class/agenda-file.ts', 'AgendaFault', 'code');
+const PLAN_FAULTS = unionMembers('shared/class/material/agenda-file.ts', 'AgendaFault', 'code');
 const COMMIT_LETTERS = unionMembers(`${COMMIT}/letters.ts`, 'LetterKind');
 const COMMIT_OUTCOMES = unionMembers(`${COMMIT}/referee.ts`, 'Outcome');
 

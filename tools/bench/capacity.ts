@@ -8,7 +8,7 @@
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
 import { LIMITS } from '#server/limits/limits.ts';
-import { BATTLE_AGENDAS } from '#shared/class/model/agenda.ts';
+import { BATTLE_AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
 import { buildIfStale } from '../build.ts';
 import { ROOT } from '../command.ts';
 import { FullHall } from './support/full-hall.ts';

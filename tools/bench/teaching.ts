@@ -15,7 +15,7 @@ import { practise } from './support/practice.ts';
 import { teachClass, type Behaviour, type StudentResult } from './support/simulated-class.ts';
 import { searchFigures } from './support/consequences.ts';
 import { isOneButton, ONE_BUTTON } from '#shared/simulation/habits.ts';
-import { conceptsNeedingWork, type ConceptStanding } from '#shared/class/marks/standing.ts';
+import { conceptsNeedingWork, type ConceptStanding } from '#shared/class/evidence/standing.ts';
 import { NEWEST_GENERATOR } from '#shared/learning/questions/question.ts';
 import { report, type Targets } from './support/targets.ts';
 

@@ -7,7 +7,6 @@ export const LAYERS = {
   shared: 'files messages < engine < learning < class < wire < host simulation protocols',
   'shared/engine': 'game < judge diagram < replay room',
   'shared/learning': 'lab puzzles questions < course < lessons',
-  'shared/class': 'model < state < questions students < steps < marks < material parts < recap',
   'shared/protocols': '*',
   'shared/protocols/paxos':
     'play < judge programs puzzles table < replay < account < cunning questions < lessons < class room < march',

@@ -1,6 +1,6 @@
 /** Stores the current tab and the open room, meeting or column in the URL, so they survive a reload and Back. */
 import { goBack, queryParam, setTabQuery } from '../../platform/browser/navigation.ts';
-import type { MeetingKey } from '#shared/class/model/meetings.ts';
+import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
 
 export const TABS = ['teach', 'meetings', 'students', 'marks', 'settings'] as const;
 export type DashboardTab = (typeof TABS)[number];

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { courseItems, courseTask } from '#shared/class/course-work.ts';
+  import { courseItems, courseTask } from '#shared/class/homework/course-work.ts';
   import * as v from 'valibot';
-  import type { RecordId } from '#shared/class/model/people.ts';
-  import { masterySet, questionSet } from '#shared/class/state/assignments.ts';
-  import { QUESTION_LIMITS, type OwnQuestion } from '#shared/class/model/questions.ts';
-  import { ownQuestionSchema } from '#shared/class/steps/step-rules.ts';
-  import type { Practice, SavedHomeworkDraft } from '#shared/class/model/homework.ts';
-  import type { MeetingKey } from '#shared/class/model/meetings.ts';
-  import { findMeeting } from '#shared/class/state/meeting-list.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
+  import { masterySet, questionSet } from '#shared/class/homework/assignments.ts';
+  import { QUESTION_LIMITS, type OwnQuestion } from '#shared/class/base/questions.ts';
+  import { ownQuestionSchema } from '#shared/class/meetings/steps/step-rules.ts';
+  import type { Practice, SavedHomeworkDraft } from '#shared/class/homework/homework.ts';
+  import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
+  import { findMeeting } from '#shared/class/meetings/meeting-list.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { LONGEST_TITLE } from '#shared/learning/lessons/schema.ts';
   import { conceptsOf, type Concept } from '#shared/learning/questions/concepts.ts';

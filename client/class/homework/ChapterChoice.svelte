@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { assignableItems } from '#shared/class/course-work.ts';
+  import { assignableItems } from '#shared/class/homework/course-work.ts';
   import { CHAPTERS, type Item } from '#shared/learning/course/course.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import { m } from '#messages';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import type { MeetingKey } from '#shared/class/model/meetings.ts';
-  import { conceptsTaught } from '#shared/class/questions/ticket-contents.ts';
-  import { positionIn } from '#shared/class/state/meeting-list.ts';
+  import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
+  import { conceptsTaught } from '#shared/class/meetings/ticket/ticket-contents.ts';
+  import { positionIn } from '#shared/class/meetings/meeting-list.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';

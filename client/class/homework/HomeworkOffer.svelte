@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { HomeworkDraft } from '#shared/class/model/homework.ts';
-  import { conceptsTaught } from '#shared/class/questions/ticket-contents.ts';
-  import { masterySet } from '#shared/class/state/assignments.ts';
+  import type { HomeworkDraft } from '#shared/class/homework/homework.ts';
+  import { conceptsTaught } from '#shared/class/meetings/ticket/ticket-contents.ts';
+  import { masterySet } from '#shared/class/homework/assignments.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import type { DashboardView, HomeworkDraftView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
@@ -16,7 +16,7 @@
   import HomeworkForms from './HomeworkForms.svelte';
   import HomeworkProgress from './HomeworkProgress.svelte';
   import LaptopNote from './LaptopNote.svelte';
-  import { isOnlyPlay } from '#shared/class/model/step-traits.ts';
+  import { isOnlyPlay } from '#shared/class/meetings/agenda/step-traits.ts';
 
   /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */
   interface Props extends DashboardProps {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
-  import { isAssignmentOpen } from '#shared/class/state/assignments.ts';
+  import { isAssignmentOpen } from '#shared/class/homework/assignments.ts';
   import type { AssignmentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '#messages';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MeetingKey } from '#shared/class/model/meetings.ts';
-  import { positionIn } from '#shared/class/state/meeting-list.ts';
+  import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
+  import { positionIn } from '#shared/class/meetings/meeting-list.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import { meetingTitle } from '../meetings/meeting-list.ts';

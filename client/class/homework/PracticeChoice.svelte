@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Practice } from '#shared/class/model/homework.ts';
-  import type { RecordId } from '#shared/class/model/people.ts';
-  import type { RecordView } from '#shared/class/students/records.ts';
+  import type { Practice } from '#shared/class/homework/homework.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
+  import type { RecordView } from '#shared/class/people/records/records.ts';
   import type { Concept } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';
   import TickBox from '../../ui/parts/TickBox.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { RecordId } from '#shared/class/model/people.ts';
-  import type { RecordView } from '#shared/class/students/records.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
+  import type { RecordView } from '#shared/class/people/records/records.ts';
   import { m } from '#messages';
   import TickBox from '../../ui/parts/TickBox.svelte';
   import { studentRecordLabel } from '../../ui/words/identities.ts';

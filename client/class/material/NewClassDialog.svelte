@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { ClassFile } from '#shared/class/material/class-file.ts';
-  import { LONGEST_TOPIC } from '#shared/class/model/meetings.ts';
-  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/model/people.ts';
+  import { LONGEST_TOPIC } from '#shared/class/meetings/meeting.ts';
+  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/base/people.ts';
   import { tidyText } from '#shared/engine/room/names.ts';
   import { picturesIn } from '#shared/files/picture.ts';
   import { localTime } from '../../platform/browser/local-time.ts';

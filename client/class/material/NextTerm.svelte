@@ -1,6 +1,6 @@
 <script lang="ts">
   import { writeClassFile, type ClassFile } from '#shared/class/material/class-file.ts';
-  import { MAX_MEETINGS } from '#shared/class/model/meetings.ts';
+  import { MAX_MEETINGS } from '#shared/class/meetings/meeting.ts';
   import { FILE_LIMITS, sizeFault } from '#shared/files/text-file.ts';
   import { saveText } from '../../platform/browser/save-file.ts';
   import { m } from '#messages';

@@ -1,5 +1,5 @@
 /** Finds links to a class in its material, because in a copy they still lead to the old class. */
-import type { Material } from '#shared/class/model/material.ts';
+import type { Material } from '#shared/class/material/material.ts';
 import { formatCode } from '../../platform/net/credentials.ts';
 
 export interface ClassLink {

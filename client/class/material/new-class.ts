@@ -1,5 +1,5 @@
-import type { Material } from '#shared/class/model/material.ts';
-import type { Pictures } from '#shared/class/agenda-file.ts';
+import type { Material } from '#shared/class/material/material.ts';
+import type { Pictures } from '#shared/class/material/agenda-file.ts';
 import { askToPersist } from '../../platform/browser/storage.ts';
 import { noteClassStarted, accountProofFields } from '../../platform/net/campus-account.ts';
 import { rememberOwnClass } from '../../platform/net/instructor-credentials.ts';

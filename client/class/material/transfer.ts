@@ -1,7 +1,7 @@
-import { joinMaterial, splitMaterial } from '#shared/class/material/parts.ts';
-import { NO_MATERIAL, type Material } from '#shared/class/model/material.ts';
-import { AGENDA_LIMITS } from '#shared/class/model/agenda.ts';
-import type { Pictures } from '#shared/class/agenda-file.ts';
+import { joinMaterial, splitMaterial } from '#shared/class/material/pieces.ts';
+import { NO_MATERIAL, type Material } from '#shared/class/material/material.ts';
+import { AGENDA_LIMITS } from '#shared/class/meetings/agenda/agenda.ts';
+import type { Pictures } from '#shared/class/material/agenda-file.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import type { Connection } from '../../platform/net/connection.svelte.ts';
 import type { Credential } from '../../platform/net/credentials.ts';

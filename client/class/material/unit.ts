@@ -1,10 +1,10 @@
 /** The five-week unit of docs/instructors/term.md, in the reader's language. */
-import { courseTask } from '#shared/class/course-work.ts';
-import type { TaskInput } from '#shared/class/model/homework.ts';
-import type { Material } from '#shared/class/model/material.ts';
-import type { MeetingSummary } from '#shared/class/model/meetings.ts';
-import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
-import { questionSet } from '#shared/class/state/assignments.ts';
+import { courseTask } from '#shared/class/homework/course-work.ts';
+import type { TaskInput } from '#shared/class/homework/homework.ts';
+import type { Material } from '#shared/class/material/material.ts';
+import type { MeetingSummary } from '#shared/class/meetings/meeting.ts';
+import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
+import { questionSet } from '#shared/class/homework/assignments.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { CHAPTERS, type ChapterId } from '#shared/learning/course/course.ts';
 import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';

@@ -5,7 +5,7 @@
   import SectionSelect from './SectionSelect.svelte';
   import { hasHeldMeeting, meetingDue, ownSections } from './sections.ts';
   import { meetingSections } from './term.ts';
-  import type { Section } from '#shared/class/model/sections.ts';
+  import type { Section } from '#shared/class/base/sections.ts';
 
   /** Asks which section is meeting. Shown until the first step is taken or a room is opened, or longer if unanswered. */
   let { model, view }: { model: Pick<ClassModel, 'teach' | 'may' | 'needsSitting'>; view: DashboardView } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Section } from '#shared/class/model/sections.ts';
+  import type { Section } from '#shared/class/base/sections.ts';
   import type { AssignmentView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { m } from '#messages';

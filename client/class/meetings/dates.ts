@@ -1,6 +1,6 @@
 /** Moves a class's dates, within a term or to another. They move as local times, so daylight saving doesn't change a deadline's hour. */
-import type { LocalTime, Material } from '#shared/class/model/material.ts';
-import type { MeetingDate } from '#shared/class/model/meetings.ts';
+import type { LocalTime, Material } from '#shared/class/material/material.ts';
+import type { MeetingDate } from '#shared/class/meetings/meeting.ts';
 import { LATEST_TIME, localTime } from '../../platform/browser/local-time.ts';
 
 const DAY_MS = 86_400_000;

@@ -1,8 +1,8 @@
-import type { MeetingKey, MeetingSummary } from '#shared/class/model/meetings.ts';
-import { minutesOf, presetAgendas, type MeetingStep } from '#shared/class/model/agenda.ts';
-import { digestOf } from '#shared/class/agenda-edits.ts';
-import { positionIn } from '#shared/class/state/meeting-list.ts';
-import { currentTraits, traitsOf } from '#shared/class/model/step-traits.ts';
+import type { MeetingKey, MeetingSummary } from '#shared/class/meetings/meeting.ts';
+import { minutesOf, presetAgendas, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
+import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { positionIn } from '#shared/class/meetings/meeting-list.ts';
+import { currentTraits, traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';

@@ -1,4 +1,4 @@
-import type { Sitting } from '#shared/class/model/sections.ts';
+import type { Sitting } from '#shared/class/base/sections.ts';
 
 /** The path of a meeting's recap. It opens on this section's latest sitting. */
 export function recapPath(code: string, { meeting, section }: Sitting): string {

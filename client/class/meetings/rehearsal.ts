@@ -2,8 +2,8 @@
  * A rehearsal is a separate class, so that its simulated students never appear among the real ones. The server knows that it
  * is a rehearsal. Only this browser knows which class it rehearses.
  */
-import type { RehearsalStatus } from '#shared/class/parts/team.ts';
-import { withoutDebriefs, type MeetingStep } from '#shared/class/model/agenda.ts';
+import type { RehearsalStatus } from '#shared/class/people/team-part.ts';
+import { withoutDebriefs, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
@@ -16,7 +16,7 @@ import { newToken } from '../../platform/net/new-token.ts';
 import { openSocket } from '../../platform/net/open-socket.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { currentKey } from './meeting-list.ts';
-import { traitsOf } from '#shared/class/model/step-traits.ts';
+import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
 
 const RENEW_MS = 2000;
 /** A silent tab counts as crashed after this long. A background tab may run its timers only once a minute. */

@@ -1,4 +1,4 @@
-import type { Section, Sitting } from '#shared/class/model/sections.ts';
+import type { Section, Sitting } from '#shared/class/base/sections.ts';
 import type { DashboardView, SittingView } from '#shared/wire/class-view.ts';
 import { safeName } from '../../platform/browser/save-file.ts';
 

@@ -1,10 +1,10 @@
 /** The term as the Meetings tab shows it: where each section stands, and which homework follows which meeting. */
 import { cellOf, homeworkColumnId, type Gradebook } from '#shared/class/marks/gradebook.ts';
-import type { ClassCommand } from '#shared/class/model/class.ts';
-import type { MeetingKey, MeetingSummary } from '#shared/class/model/meetings.ts';
-import type { Section, Sitting } from '#shared/class/model/sections.ts';
-import { positionIn } from '#shared/class/state/meeting-list.ts';
-import { currentTraits } from '#shared/class/model/step-traits.ts';
+import type { ClassCommand } from '#shared/class/base/class.ts';
+import type { MeetingKey, MeetingSummary } from '#shared/class/meetings/meeting.ts';
+import type { Section, Sitting } from '#shared/class/base/sections.ts';
+import { positionIn } from '#shared/class/meetings/meeting-list.ts';
+import { currentTraits } from '#shared/class/meetings/agenda/step-traits.ts';
 import type { AssignmentView, DashboardView, HomeworkDraftView, SittingView } from '#shared/wire/class-view.ts';
 import { meetingTimeOf, deadlineInAWeek } from './dates.ts';
 import { isUnstarted } from './meeting-list.ts';

@@ -1,6 +1,6 @@
 /** One meeting with its agenda, which a page keeps showing while colleagues edit, move, begin or remove it. */
-import type { MeetingKey } from '#shared/class/model/meetings.ts';
-import { findMeeting } from '#shared/class/state/meeting-list.ts';
+import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
+import { findMeeting } from '#shared/class/meetings/meeting-list.ts';
 import { protocolIn, protocolIdOf } from '#shared/engine/game/protocol-id.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';

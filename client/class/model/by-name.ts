@@ -1,4 +1,4 @@
-import type { RecordView } from '#shared/class/students/records.ts';
+import type { RecordView } from '#shared/class/people/records/records.ts';
 
 /** Sorts Chinese names by pronunciation, as class lists do. Rows without a name come last. */
 const COLLATOR = new Intl.Collator(['zh-CN', 'en'], { numeric: true });

@@ -3,9 +3,9 @@
  * They all share one connection. Like a room, the class is entered again after every reconnect.
  */
 /* eslint-disable svelte/prefer-svelte-reactivity -- The map of rooms is replaced, and never changed. */
-import type { ClassCommand, StudentCommand } from '#shared/class/model/class.ts';
-import { votingRoundOf } from '#shared/class/state/discussion.ts';
-import type { DiscussionStage } from '#shared/class/model/discussion.ts';
+import type { ClassCommand, StudentCommand } from '#shared/class/base/class.ts';
+import { votingRoundOf } from '#shared/class/meetings/discussion/open-discussion.ts';
+import type { DiscussionStage } from '#shared/class/meetings/discussion/discussion.ts';
 import type { ClassView, SittingView, DashboardView } from '#shared/wire/class-view.ts';
 import { CLOSED_CODES, refused, type Refused } from '#shared/wire/refusal.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
@@ -21,7 +21,7 @@ import type { Offline, Reply } from '../../platform/net/response.ts';
 import { outboxStorage } from '../../platform/net/outbox-storage.ts';
 import { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
 import { RoomModel, type RoomAccessError } from '../../game/model/room-model.svelte.ts';
-import { hasRole, OWNER, type TeamRole } from '#shared/class/model/team.ts';
+import { hasRole, OWNER, type TeamRole } from '#shared/class/people/team.ts';
 import { withPageFields } from './page-fields.ts';
 
 type Rooms = ReadonlyMap<string, RoomModel>;

@@ -2,7 +2,7 @@ import type { RetentionDays } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
 import { earliestExpiry } from '../../platform/net/class-notes.ts';
 import { fullDayWords } from '../../ui/words/dates.ts';
-import { FOR_GOOD } from '#shared/class/state/games.ts';
+import { FOR_GOOD } from '#shared/class/meetings/rooms/games.ts';
 
 /** Says whether the class will be deleted, and on which day if nobody uses it again. */
 export function expiryWords({ whole: days, scheduled, whileEmpty }: RetentionDays): string {

@@ -1,4 +1,4 @@
-import type { RecordId } from '#shared/class/model/people.ts';
+import type { RecordId } from '#shared/class/base/people.ts';
 
 /** The students for whom the instructor has just saved a mark or a note, which only a device with proof is shown. */
 export const justMarked = $state<{ code: string; records: readonly RecordId[] }>({ code: '', records: [] });

@@ -1,16 +1,22 @@
 /** What a protocol supplies to the pages of a class. Each function that returns text reads the current language. */
 import type { Component } from 'svelte';
-import type { WholeTable } from '#shared/class/model/discussion.ts';
-import type { MoveSource } from '#shared/class/model/evidence.ts';
-import { SLIDES, type BriefStep, type Slide, type MeetingStep, type StepKind } from '#shared/class/model/agenda.ts';
-import type { OwnQuestion } from '#shared/class/model/questions.ts';
+import type { WholeTable } from '#shared/class/meetings/discussion/discussion.ts';
+import type { MoveSource } from '#shared/class/evidence/evidence.ts';
+import {
+  SLIDES,
+  type BriefStep,
+  type Slide,
+  type MeetingStep,
+  type StepKind,
+} from '#shared/class/meetings/agenda/agenda.ts';
+import type { OwnQuestion } from '#shared/class/base/questions.ts';
 import type { WatchedGame } from '#shared/engine/diagram/watched-game.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { MarchProgress } from '#shared/engine/game/verdict.ts';
 import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
 import type { MoveWarning } from '../../game/seat/desk-props.ts';
-import type { Decision } from '#shared/class/marks/open-mistake.ts';
+import type { Decision } from '#shared/class/meetings/open-mistake.ts';
 
 type Text = () => string;
 

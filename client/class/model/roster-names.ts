@@ -1,6 +1,6 @@
 /** The dashboard calls a student by the name on their record, whatever they typed. So does the projector, where it can. */
-import { grouped } from '#shared/class/collections.ts';
-import { isIdentifierOf, isRespelling } from '#shared/class/students/identify.ts';
+import { grouped } from '#shared/class/base/collections.ts';
+import { isIdentifierOf, isRespelling } from '#shared/class/people/roster/identify.ts';
 import { nameKey, withoutNumber } from '#shared/engine/room/names.ts';
 import type { ClassView, DashboardView } from '#shared/wire/class-view.ts';
 import type { NightView, RoomView } from '#shared/wire/room-view.ts';

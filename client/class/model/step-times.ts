@@ -1,4 +1,4 @@
-import type { AgendaView, MeetingStep } from '#shared/class/model/agenda.ts';
+import type { AgendaView, MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 
 type Timed = Pick<AgendaView, 'at' | 'elapsed'> & { readonly steps: readonly Pick<MeetingStep, 'minutes'>[] };
 

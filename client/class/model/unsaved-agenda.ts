@@ -1,11 +1,11 @@
 /** The changes to a class's agenda that this browser keeps until they are saved. */
 import * as v from 'valibot';
-import { isSame, mergeSteps } from '#shared/class/agenda-edits.ts';
-import type { AgendaFile } from '#shared/class/agenda-file.ts';
-import type { AgendaView } from '#shared/class/model/agenda.ts';
-import { STEP_KINDS } from '#shared/class/steps/table.ts';
+import { isSame, mergeSteps } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import type { AgendaFile } from '#shared/class/material/agenda-file.ts';
+import type { AgendaView } from '#shared/class/meetings/agenda/agenda.ts';
+import { STEP_KINDS } from '#shared/class/meetings/steps/table.ts';
 import { StoredDraft } from '../../platform/browser/stored-draft.svelte.ts';
-import type { MeetingKey } from '#shared/class/model/meetings.ts';
+import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
 
 type Steps = AgendaView['steps'];
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { rightOptions } from '#shared/class/model/questions.ts';
-  import type { AskedQuestion } from '#shared/class/questions/ticket-answers.ts';
+  import { rightOptions } from '#shared/class/base/questions.ts';
+  import type { AskedQuestion } from '#shared/class/meetings/ticket/ticket-answers.ts';
   import { m } from '#messages';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import { sentences } from '../../ui/words/text.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Practice } from '#shared/class/model/homework.ts';
-  import type { Scope } from '#shared/class/model/evidence.ts';
+  import type { Practice } from '#shared/class/homework/homework.ts';
+  import type { Scope } from '#shared/class/evidence/evidence.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { m } from '#messages';
   import { withRetry } from '../../platform/net/retry-when-busy.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Standings } from '#shared/class/marks/standing.ts';
-  import type { Marks } from '#shared/class/model/marks.ts';
+  import type { Standings } from '#shared/class/evidence/standing.ts';
+  import type { Marks } from '#shared/class/evidence/mark-pair.ts';
   import type { Concept } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';

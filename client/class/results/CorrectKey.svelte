@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { correctedOptions } from '#shared/class/state/answer-keys.ts';
-  import type { Scope } from '#shared/class/model/evidence.ts';
-  import { rightOptions, type KeyedOwn } from '#shared/class/model/questions.ts';
-  import { countPicks } from '#shared/class/questions/ticket-contents.ts';
+  import { correctedOptions } from '#shared/class/marks/keys/answer-keys.ts';
+  import type { Scope } from '#shared/class/evidence/evidence.ts';
+  import { rightOptions, type KeyedOwn } from '#shared/class/base/questions.ts';
+  import { countPicks } from '#shared/class/meetings/ticket/ticket-contents.ts';
   import type { Refused } from '#shared/wire/refusal.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { LiveQuery } from '../../platform/net/fetched.svelte.ts';

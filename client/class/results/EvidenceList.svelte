@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
-  import { isOwn, type KeyedOwn, rightOptions, type ClassQuestion } from '#shared/class/model/questions.ts';
-  import type { AttemptOutcome } from '#shared/class/marks/marks.ts';
+  import { isOwn, type KeyedOwn, rightOptions, type ClassQuestion } from '#shared/class/base/questions.ts';
+  import type { AttemptOutcome } from '#shared/class/evidence/work-marks.ts';
   import type { EvidenceView } from '#shared/wire/marks-view.ts';
   import { m } from '#messages';
   import Fold from '../../ui/parts/Fold.svelte';

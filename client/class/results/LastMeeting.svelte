@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { digestOf } from '#shared/class/agenda-edits.ts';
-  import { classNeeds } from '#shared/class/marks/class-needs.ts';
+  import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { conceptsOf } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';

@@ -1,7 +1,7 @@
 <script lang="ts" generics="Row extends GridRow">
   import type { Snippet } from 'svelte';
-  import { grouped } from '#shared/class/collections.ts';
-  import { identifiersOf } from '#shared/class/students/roster.ts';
+  import { grouped } from '#shared/class/base/collections.ts';
+  import { identifiersOf } from '#shared/class/people/roster/roster.ts';
   import { plainKey } from '#shared/engine/room/names.ts';
   import { recall, remember } from '../../platform/browser/storage.ts';
   import { m } from '#messages';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { rightOptions } from '#shared/class/model/questions.ts';
+  import { rightOptions } from '#shared/class/base/questions.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';

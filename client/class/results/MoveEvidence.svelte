@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MoveSource } from '#shared/class/model/evidence.ts';
+  import type { MoveSource } from '#shared/class/evidence/evidence.ts';
   import { isMistakeIn } from '#shared/engine/game/outline.ts';
   import { protocolOfTopic, type Concept } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassNeed } from '#shared/class/marks/class-needs.ts';
+  import type { ClassNeed } from '#shared/class/marks/standings/class-needs.ts';
   import { misconceptionWords } from '../../learning/questions/words.ts';
   import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';

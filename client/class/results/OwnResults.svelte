@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { rightOptions } from '#shared/class/model/questions.ts';
-  import type { TicketView } from '#shared/class/questions/quiz.ts';
-  import { countPicks } from '#shared/class/questions/ticket-contents.ts';
+  import { rightOptions } from '#shared/class/base/questions.ts';
+  import type { TicketView } from '#shared/class/evidence/quiz.ts';
+  import { countPicks } from '#shared/class/meetings/ticket/ticket-contents.ts';
   import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';
   import CorrectKey from './CorrectKey.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { grouped } from '#shared/class/collections.ts';
-  import type { Scope } from '#shared/class/model/evidence.ts';
+  import { grouped } from '#shared/class/base/collections.ts';
+  import type { Scope } from '#shared/class/evidence/evidence.ts';
   import { splitInstanceId } from '#shared/engine/judge/instances.ts';
   import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
   import type { EvidenceView, StudentWorkView } from '#shared/wire/marks-view.ts';
@@ -16,7 +16,7 @@
   import EvidenceList from './EvidenceList.svelte';
   import type { GridRow } from './row-order.ts';
   import { standingSummary } from './standing-words.ts';
-  import { conceptsNeedingWork } from '#shared/class/marks/standing.ts';
+  import { conceptsNeedingWork } from '#shared/class/evidence/standing.ts';
 
   /** The moves and answers behind where a student stands, on one concept or on all. */
   interface Props extends DashboardProps {

@@ -1,4 +1,4 @@
-import { grouped } from '#shared/class/collections.ts';
+import { grouped } from '#shared/class/base/collections.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import type { Student, StudentOfClass } from '#shared/wire/class-view.ts';
 import { m } from '#messages';

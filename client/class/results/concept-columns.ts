@@ -1,5 +1,5 @@
 /** The columns of a grid of students and concepts. */
-import type { Standing, Standings } from '#shared/class/marks/standing.ts';
+import type { Standing, Standings } from '#shared/class/evidence/standing.ts';
 import type { Concept } from '#shared/learning/questions/concepts.ts';
 import { m } from '#messages';
 import { conceptWords } from '../../ui/words/by-id.ts';

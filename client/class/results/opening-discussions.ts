@@ -1,6 +1,6 @@
 /** The discussions with which a meeting picks up what the class still needs. */
-import { minutesOf, type MeetingStep } from '#shared/class/model/agenda.ts';
-import { traitsOf } from '#shared/class/model/step-traits.ts';
+import { minutesOf, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
+import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
 import type { Concept } from '#shared/learning/questions/concepts.ts';
 
 const MAX_OPENERS = 2;

@@ -1,8 +1,8 @@
 /** Handles a meeting that hasn't ended and so has no final marks, as when time runs out during its exit ticket. */
 import { cellOf, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
-import { TICKET_GRACE_MS } from '#shared/class/model/agenda.ts';
-import { isGuest } from '#shared/class/state/sittings.ts';
-import { currentTraits } from '#shared/class/model/step-traits.ts';
+import { TICKET_GRACE_MS } from '#shared/class/meetings/agenda/agenda.ts';
+import { isGuest } from '#shared/class/meetings/sittings.ts';
+import { currentTraits } from '#shared/class/meetings/agenda/step-traits.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { isUnstarted } from '../meetings/meeting-list.ts';
 

@@ -1,5 +1,5 @@
 /** The words for where a student stands, which are the same on the dashboard and on their phone. */
-import type { ConceptStanding, Standing } from '#shared/class/marks/standing.ts';
+import type { ConceptStanding, Standing } from '#shared/class/evidence/standing.ts';
 import { m } from '#messages';
 import { capitalised } from '../../ui/words/text.ts';
 

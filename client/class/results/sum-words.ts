@@ -1,7 +1,7 @@
 /** Explains a mark in a few lines, which end with the mark that counts. */
 import type { Cell } from '#shared/class/marks/gradebook.ts';
-import type { MarkSum, Tally } from '#shared/class/marks/mark-sums.ts';
-import type { GradePart } from '#shared/class/model/marks.ts';
+import type { MarkSum, Tally } from '#shared/class/evidence/mark-sums.ts';
+import type { GradePart } from '#shared/class/evidence/mark-pair.ts';
 import { m } from '#messages';
 import { conceptWords } from '../../ui/words/by-id.ts';
 import { sentences } from '../../ui/words/text.ts';

@@ -1,5 +1,5 @@
 /** The current meeting's exit ticket as the dashboard shows it. It is kept current while the calling component is mounted. */
-import { TICKET_CELLS, type TicketColumn } from '#shared/class/questions/ticket-answers.ts';
+import { TICKET_CELLS, type TicketColumn } from '#shared/class/meetings/ticket/ticket-answers.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
 import { LiveQuery } from '../../platform/net/fetched.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isHeldBack } from '#shared/class/model/agenda.ts';
+  import { isHeldBack } from '#shared/class/meetings/agenda/agenda.ts';
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { DashboardProps } from '../model/class-model.svelte.ts';

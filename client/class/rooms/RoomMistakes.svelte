@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { grouped } from '#shared/class/collections.ts';
+  import { grouped } from '#shared/class/base/collections.ts';
   import type { RoomView } from '#shared/wire/room-view.ts';
   import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { grouped } from '#shared/class/collections.ts';
-  import { FEWEST_IN_NEW_ROOM } from '#shared/class/state/seating.ts';
+  import { grouped } from '#shared/class/base/collections.ts';
+  import { FEWEST_IN_NEW_ROOM } from '#shared/class/meetings/rooms/seating.ts';
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
@@ -18,7 +18,7 @@
   import { waitingStudents } from './seat-options.ts';
   import StepLayout from './StepLayout.svelte';
   import OutcomesSwitch from './OutcomesSwitch.svelte';
-  import { isHeldBack } from '#shared/class/model/agenda.ts';
+  import { isHeldBack } from '#shared/class/meetings/agenda/agenda.ts';
 
   interface Props extends DashboardProps {
     heading?: string | undefined;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
-  import { currentTraits } from '#shared/class/model/step-traits.ts';
+  import { currentTraits } from '#shared/class/meetings/agenda/step-traits.ts';
   import { m } from '#messages';
   import { showConceptsGrid } from '../model/concepts-grid.svelte.ts';
   import GoAndSee from './GoAndSee.svelte';

@@ -1,5 +1,5 @@
 /** Follows a student's mistakes and an instructor's hint through the game that is on. */
-import { makesUpFor, type Decision } from '#shared/class/marks/open-mistake.ts';
+import { makesUpFor, type Decision } from '#shared/class/meetings/open-mistake.ts';
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { RuleId } from '#shared/engine/game/verdict.ts';

@@ -1,5 +1,5 @@
 /** Texts for a student's activity or trouble. Each call reads the current language. */
-import type { Struggle } from '#shared/class/marks/diagnosis.ts';
+import type { Struggle } from '#shared/class/marks/standings/help-list.ts';
 import { hidden } from '../model/hidden.svelte.ts';
 import type { ClassPageProtocol } from '../model/class-protocols.ts';
 import { m } from '#messages';

@@ -1,6 +1,6 @@
 /** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
-import { compareStruggles, type Struggle } from '#shared/class/marks/diagnosis.ts';
-import type { PuzzleAttempt } from '#shared/class/model/puzzle-attempts.ts';
+import { compareStruggles, type Struggle } from '#shared/class/marks/standings/help-list.ts';
+import type { PuzzleAttempt } from '#shared/class/meetings/steps/puzzle-attempts.ts';
 import type { RuleId } from '#shared/engine/game/verdict.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { DashboardView, ScreenReport, StuckReport, StudentOfClass } from '#shared/wire/class-view.ts';
@@ -8,7 +8,7 @@ import type { RoomView } from '#shared/wire/room-view.ts';
 import type { WrongMove } from '../../ui/words/wrong-move.ts';
 import type { RoomSummary } from './room-summary.ts';
 import type { RoomCardModel } from './room-card-model.svelte.ts';
-import type { RecordId } from '#shared/class/model/people.ts';
+import type { RecordId } from '#shared/class/base/people.ts';
 import { conceptOfRule } from '#shared/learning/questions/concepts.ts';
 import {
   hintOutcomeOf,

@@ -1,5 +1,5 @@
 /** Computes the summary on a room's card from the room's view and a `SummaryFold`, which follows the game's log. */
-import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
+import { actingSeatOf } from '#shared/class/marks/games/acts-spreadsheet.ts';
 import { isWaitingItsTurn } from '#shared/engine/diagram/messenger-progress.ts';
 import type { WatchedGame } from '#shared/engine/diagram/watched-game.ts';
 import type { BaseHeader } from '#shared/engine/game/header.ts';
@@ -14,7 +14,7 @@ import { replayPartOf } from '../../replay/viewer/replay-part.ts';
 import type { WrongMove } from '../../ui/words/wrong-move.ts';
 import type { DashboardProtocol } from '../model/class-protocols.ts';
 import type { GameReader, GameSnapshot, GameStatus, SeatTask } from '../model/protocol-parts.ts';
-import type { Decision } from '#shared/class/marks/open-mistake.ts';
+import type { Decision } from '#shared/class/meetings/open-mistake.ts';
 import { personSeated } from '#shared/engine/game/events.ts';
 
 /** The instructor is told of an overdue move after this long, which is well before a bot takes over. */

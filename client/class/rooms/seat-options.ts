@@ -1,6 +1,6 @@
-import type { ClassCommand } from '#shared/class/model/class.ts';
-import type { SeatPlace } from '#shared/class/model/people.ts';
-import { seatsIn } from '#shared/class/state/seating.ts';
+import type { ClassCommand } from '#shared/class/base/class.ts';
+import type { SeatPlace } from '#shared/class/base/people.ts';
+import { seatsIn } from '#shared/class/meetings/rooms/seating.ts';
 import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
 import type { SeatView } from '#shared/wire/room-view.ts';
 import { m } from '#messages';

@@ -1,6 +1,6 @@
 import { getContext, setContext, type Component } from 'svelte';
-import type { Scope } from '#shared/class/model/evidence.ts';
-import type { RecordId } from '#shared/class/model/people.ts';
+import type { Scope } from '#shared/class/evidence/evidence.ts';
+import type { RecordId } from '#shared/class/base/people.ts';
 import type { DashboardProps } from '../model/class-model.svelte.ts';
 
 type WorkDialog = Component<

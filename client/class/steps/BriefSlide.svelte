@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { SLIDES, type StepView } from '#shared/class/model/agenda.ts';
+  import { SLIDES, type StepView } from '#shared/class/meetings/agenda/agenda.ts';
   import type { BasePageProtocol } from '../../protocol.ts';
   import { slidesIn } from '../model/protocol-parts.ts';
 

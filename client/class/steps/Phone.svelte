@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { unansweredSkips } from '#shared/class/model/questions.ts';
+  import { unansweredSkips } from '#shared/class/base/questions.ts';
   import type { StudentView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import HomeworkList from '../student/HomeworkList.svelte';
@@ -14,7 +14,7 @@
   import VotePhone from './discuss/VotePhone.svelte';
   import PhoneSlide from './PhoneSlide.svelte';
   import WarmUpPhone from './warm-up/WarmUpPhone.svelte';
-  import type { StepKind } from '#shared/class/model/agenda.ts';
+  import type { StepKind } from '#shared/class/meetings/agenda/agenda.ts';
 
   /** What a student sees at each step. It is separate from the steps' modules, so phones load no dashboard code. */
   interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PlayStep } from '#shared/class/model/agenda.ts';
+  import type { PlayStep } from '#shared/class/meetings/agenda/agenda.ts';
   import { defaultSettings } from '#shared/engine/room/settings.ts';
   import ClassLessons from '../lessons/ClassLessons.svelte';
   import { choicesOf, lessonTitleById } from '../lessons/lesson-choices.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { SLIDE_LIMITS } from '#shared/class/model/agenda.ts';
+  import { SLIDE_LIMITS } from '#shared/class/meetings/agenda/agenda.ts';
   import { m } from '#messages';
   import { showFormulaErrors } from '../../ui/parts/Formula.svelte';
   import Icon from '../../ui/parts/Icon.svelte';

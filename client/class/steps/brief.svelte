@@ -1,6 +1,6 @@
 <script lang="ts" module>
   import { m } from '#messages';
-  import { SLIDES, type SlidePosition } from '#shared/class/model/agenda.ts';
+  import { SLIDES, type SlidePosition } from '#shared/class/meetings/agenda/agenda.ts';
   import SlideCanvas from '../../ui/parts/SlideCanvas.svelte';
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
   import { slidesIn } from '../model/protocol-parts.ts';

@@ -1,6 +1,6 @@
 <script lang="ts" module>
-  import type { DashboardDiscussion } from '#shared/class/questions/discussion-views.ts';
-  import type { DiscussStep } from '#shared/class/model/agenda.ts';
+  import type { DashboardDiscussion } from '#shared/class/meetings/discussion/discussion-views.ts';
+  import type { DiscussStep } from '#shared/class/meetings/agenda/agenda.ts';
   import { conceptsOf } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';
   import { conceptWords } from '../../ui/words/by-id.ts';

@@ -11,7 +11,7 @@
   import Finale from './discuss/Finale.svelte';
   import type { StepPanelProps, ProjectorProps, StepInfo } from './step-views.ts';
   import { projector as ticketProjector, termsTable, ticketResults } from './ticket.svelte';
-  import { isOnlyPlay, traitsOf } from '#shared/class/model/step-traits.ts';
+  import { isOnlyPlay, traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
 
   /** How many students are still on the ticket. Key points reveal answers, so they wait for these students or Next. */
   const finishing = ({ agenda, ticket }: DashboardView): number => (agenda.slide === 0 ? ticket.finishing : 0);

@@ -1,5 +1,5 @@
 /** A step's notes: the built-in ones, and the instructor's own text that replaces them. */
-import type { MeetingStep } from '#shared/class/model/agenda.ts';
+import type { MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import type { TeachingNotes } from '../model/protocol-parts.ts';
 import { m } from '#messages';
 import { sentences } from '../../ui/words/text.ts';

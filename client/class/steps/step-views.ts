@@ -1,12 +1,12 @@
 /** What a kind of step supplies to the instructor's pages. Each function that returns text reads the current language. */
 import type { Snippet, Component } from 'svelte';
-import type { ClassCommand } from '#shared/class/model/class.ts';
-import type { StepKind, StepOf } from '#shared/class/model/agenda.ts';
+import type { ClassCommand } from '#shared/class/base/class.ts';
+import type { StepKind, StepOf } from '#shared/class/meetings/agenda/agenda.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { DashboardProps } from '../model/class-model.svelte.ts';
 import type { ClassPageProtocol } from '../model/class-protocols.ts';
 import type { Lecture, TeachingNotes } from '../model/protocol-parts.ts';
-import type { OwnQuestion } from '#shared/class/model/questions.ts';
+import type { OwnQuestion } from '#shared/class/base/questions.ts';
 import type { StepNotes } from './step-notes.ts';
 
 /** The class at this step, as the dashboard and the projector know it. */

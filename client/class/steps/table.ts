@@ -1,5 +1,5 @@
 /** The instructor's views of every kind of step. A kind or a view that is missing here is a compile error. */
-import type { MeetingStep, StepKind } from '#shared/class/model/agenda.ts';
+import type { MeetingStep, StepKind } from '#shared/class/meetings/agenda/agenda.ts';
 import { agendaStepName } from '../../ui/words/by-id.ts';
 import * as arrive from './arrive.svelte';
 import * as battles from './battles.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { QUESTION_LIMITS, type OwnQuestion } from '#shared/class/model/questions.ts';
+  import { QUESTION_LIMITS, type OwnQuestion } from '#shared/class/base/questions.ts';
   import { conceptsOf } from '#shared/learning/questions/concepts.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';

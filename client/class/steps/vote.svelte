@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { OwnQuestion } from '#shared/class/model/questions.ts';
+  import type { OwnQuestion } from '#shared/class/base/questions.ts';
   import { m } from '#messages';
   import { BLANK_QUESTION } from '../../learning/questions/question-draft.ts';
   import QuestionForm from '../../learning/questions/QuestionForm.svelte';

@@ -1,7 +1,7 @@
 /** Vote, talk, vote again and reveal: the presses that a discussion shares with an instructor's own question. */
-import type { DiscussionStage } from '#shared/class/model/discussion.ts';
-import type { StepKind } from '#shared/class/model/agenda.ts';
-import { stageAfter } from '#shared/class/state/discussion.ts';
+import type { DiscussionStage } from '#shared/class/meetings/discussion/discussion.ts';
+import type { StepKind } from '#shared/class/meetings/agenda/agenda.ts';
+import { stageAfter } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { m } from '#messages';
 import type { StepContext, StepAction } from './step-views.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { WorksheetCommand } from '#shared/class/model/homework.ts';
+  import type { WorksheetCommand } from '#shared/class/homework/homework.ts';
   import { findItem } from '#shared/learning/course/course.ts';
   import { m } from '#messages';
   import { progress } from '../../learning/progress/progress.svelte.ts';

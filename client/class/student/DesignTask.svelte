@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { SubmitDesign } from '#shared/class/model/homework.ts';
+  import type { SubmitDesign } from '#shared/class/homework/homework.ts';
   import type { Item } from '#shared/learning/course/course.ts';
   import { m } from '#messages';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';

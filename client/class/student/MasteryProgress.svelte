@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { masteredIn, type Mastery } from '#shared/class/model/mastery.ts';
+  import { masteredIn, type Mastery } from '#shared/class/evidence/mastery.ts';
   import type { Concept } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';
   import { conceptWords } from '../../ui/words/by-id.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
-  import { unansweredSkips, type QuizCommand } from '#shared/class/model/questions.ts';
-  import { masteredIn } from '#shared/class/model/mastery.ts';
-  import type { QuizView } from '#shared/class/questions/quiz.ts';
+  import { unansweredSkips, type QuizCommand } from '#shared/class/base/questions.ts';
+  import { masteredIn } from '#shared/class/evidence/mastery.ts';
+  import type { QuizView } from '#shared/class/evidence/quiz.ts';
   import { m } from '#messages';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import { offeredProtocols } from '../../protocol.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte';
-  import { protocolOfItem } from '#shared/class/course-work.ts';
-  import { contentsOf, type Task, type WorksheetCommand } from '#shared/class/model/homework.ts';
-  import type { WorksheetView } from '#shared/class/marks/worksheets.ts';
+  import { protocolOfItem } from '#shared/class/homework/course-work.ts';
+  import { contentsOf, type Task, type WorksheetCommand } from '#shared/class/homework/homework.ts';
+  import type { WorksheetView } from '#shared/class/homework/worksheets.ts';
   import { findItem } from '#shared/learning/course/course.ts';
   import { roleInLesson } from '#shared/learning/course/lesson-outlines.ts';
   import { goToRoom } from '../../platform/browser/navigation.ts';

@@ -1,6 +1,6 @@
 /** Works out what a student must be told when their other device has changed the quiz on this one's screen. */
-import { unansweredSkips, type QuizCommand } from '#shared/class/model/questions.ts';
-import type { QuizQuestion, QuizView } from '#shared/class/questions/quiz.ts';
+import { unansweredSkips, type QuizCommand } from '#shared/class/base/questions.ts';
+import type { QuizQuestion, QuizView } from '#shared/class/evidence/quiz.ts';
 
 export type NumberedQuestion = QuizQuestion & { readonly number: number };
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isOwn, type ClassQuestion } from '#shared/class/model/questions.ts';
+  import { isOwn, type ClassQuestion } from '#shared/class/base/questions.ts';
   import { protocolOfTopic } from '#shared/learning/questions/concepts.ts';
   import { provideCast } from '../../ui/parts/cast.ts';
   import { offeredProtocols } from '../../protocol.ts';

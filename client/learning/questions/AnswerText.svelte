@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isOwn, type PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import { isOwn, type PosedClassQuestion } from '#shared/class/base/questions.ts';
 
   /** An option, an explanation or a summary. It is plain text unless its question is rich, and until the parser has loaded. */
   let { of, text }: { of: PosedClassQuestion; text: string } = $props();

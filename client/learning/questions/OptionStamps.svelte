@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isOwn, type PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import { isOwn, type PosedClassQuestion } from '#shared/class/base/questions.ts';
   import Notebook from '../../ui/board/Notebook.svelte';
   import Stamp from '../../ui/board/Stamp.svelte';
   import { m } from '#messages';

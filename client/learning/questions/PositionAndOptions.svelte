@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import type { PosedClassQuestion } from '#shared/class/base/questions.ts';
   import PositionView from './PositionView.svelte';
 
   /** A question's position above its options. On a phone held sideways, they stand side by side if they have the page's width. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isOwn, type PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import { isOwn, type PosedClassQuestion } from '#shared/class/base/questions.ts';
   import { protocolOfTopic } from '#shared/learning/questions/concepts.ts';
   import { provideCast } from '../../ui/parts/cast.ts';
   import Later from '../../ui/parts/Later.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { rightOptions, type ClassQuestion, type PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import { rightOptions, type ClassQuestion, type PosedClassQuestion } from '#shared/class/base/questions.ts';
   import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';
   import { beliefWords, explanationWords, optionSpeech, optionFaces } from './words.ts';

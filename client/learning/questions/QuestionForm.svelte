@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { keyOwnQuestion, QUESTION_LIMITS, type OwnQuestion } from '#shared/class/model/questions.ts';
+  import { keyOwnQuestion, QUESTION_LIMITS, type OwnQuestion } from '#shared/class/base/questions.ts';
   import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
   import { conceptsOf } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { OwnQuestion } from '#shared/class/model/questions.ts';
+  import type { OwnQuestion } from '#shared/class/base/questions.ts';
   import type { Named } from '#shared/engine/game/protocol-id.ts';
   import { m } from '#messages';
   import SureButton from '../../ui/parts/SureButton.svelte';

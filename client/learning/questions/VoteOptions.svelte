@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DiscussionView } from '#shared/class/questions/discussion-views.ts';
+  import type { DiscussionView } from '#shared/class/meetings/discussion/discussion-views.ts';
   import { m } from '#messages';
   import OptionStamps from './OptionStamps.svelte';
 

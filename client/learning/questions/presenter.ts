@@ -1,6 +1,6 @@
 import type { Component, Snippet } from 'svelte';
-import type { WholeTable } from '#shared/class/model/discussion.ts';
-import type { PlayerSnapshot, MoveSource } from '#shared/class/model/evidence.ts';
+import type { WholeTable } from '#shared/class/meetings/discussion/discussion.ts';
+import type { PlayerSnapshot, MoveSource } from '#shared/class/evidence/evidence.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { Misconception } from '#shared/learning/questions/concepts.ts';
 import type { PosedQuestion, Question } from '#shared/learning/questions/question.ts';

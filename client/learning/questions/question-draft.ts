@@ -1,6 +1,6 @@
 /** The draft of an instructor's question. The plan's schema refuses it until it has no validation errors. */
 import * as v from 'valibot';
-import { QUESTION_LIMITS, type OwnQuestion } from '#shared/class/model/questions.ts';
+import { QUESTION_LIMITS, type OwnQuestion } from '#shared/class/base/questions.ts';
 import { StoredDraft } from '../../platform/browser/stored-draft.svelte.ts';
 import { m } from '#messages';
 

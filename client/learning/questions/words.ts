@@ -4,7 +4,7 @@ import {
   type ClassQuestion,
   type PosedClassQuestion,
   type PosedOwnQuestion,
-} from '#shared/class/model/questions.ts';
+} from '#shared/class/base/questions.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';
 import {
   conceptOfMisconception,

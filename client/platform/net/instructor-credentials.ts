@@ -1,5 +1,5 @@
 /** The instructor tokens of the classes that this browser leads. They are stored, so they survive a reload. */
-import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
+import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { siteAddress } from '../browser/public-url.svelte.ts';
 import { newToken } from './new-token.ts';
@@ -15,7 +15,7 @@ import { forgetVisit, noteVisit } from './recent-visits.ts';
 import { openSocket } from './open-socket.ts';
 import { saveFile } from '../browser/save-file.ts';
 import { askToPersist, forget, keysUnder, recall, remember } from '../browser/storage.ts';
-import type { ClassSettings } from '#shared/class/parts/rooms.ts';
+import type { ClassSettings } from '#shared/class/meetings/rooms/rooms-part.ts';
 
 /** The replacement tokens that this page has requested, by code. Another tab may delete the stored ones. */
 const asked = new Map<string, string>();

@@ -1,5 +1,5 @@
 /** Requests that are sent before entering a room or a class. */
-import type { SelfIdentification } from '#shared/class/students/identify.ts';
+import type { SelfIdentification } from '#shared/class/people/roster/identify.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { RoomCommand } from '#shared/engine/room/commands.ts';
 import type { RoomSettings } from '#shared/engine/room/settings.ts';

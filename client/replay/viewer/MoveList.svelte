@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
+  import type { BlockedMove } from '#shared/class/marks/games/blocked-moves.ts';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';

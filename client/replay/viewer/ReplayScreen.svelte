@@ -12,7 +12,7 @@
 
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
+  import type { BlockedMove } from '#shared/class/marks/games/blocked-moves.ts';
   import { m } from '#messages';
   import { provideCast } from '../../ui/parts/cast.ts';
   import { provideEventNamer, provideGoToEvent } from '../../ui/parts/event-target.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
+  import type { BlockedMove } from '#shared/class/marks/games/blocked-moves.ts';
   import { pseudocode } from '../../platform/browser/pseudocode.svelte.ts';
   import { m } from '#messages';
   import Later from '../../ui/parts/Later.svelte';

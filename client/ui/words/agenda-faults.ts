@@ -1,6 +1,6 @@
 /** Why a plan or a class can't be saved or loaded: where the fault is, and what to do about it. */
-import type { AgendaFault } from '#shared/class/agenda-file.ts';
-import { STEP_KINDS } from '#shared/class/steps/table.ts';
+import type { AgendaFault } from '#shared/class/material/agenda-file.ts';
+import { STEP_KINDS } from '#shared/class/meetings/steps/table.ts';
 import type { FileFault } from '#shared/files/text-file.ts';
 import { m } from '#messages';
 import { messageFor } from './by-id.ts';

@@ -1,6 +1,6 @@
-import { isOwn, type PosedClassQuestion } from '#shared/class/model/questions.ts';
-import type { DiscussionStage, Origin } from '#shared/class/model/discussion.ts';
-import type { DiscussionView } from '#shared/class/questions/discussion-views.ts';
+import { isOwn, type PosedClassQuestion } from '#shared/class/base/questions.ts';
+import type { DiscussionStage, Origin } from '#shared/class/meetings/discussion/discussion.ts';
+import type { DiscussionView } from '#shared/class/meetings/discussion/discussion-views.ts';
 import type { DashboardView, Student } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
 import { ruleWords } from './by-id.ts';

@@ -2,7 +2,7 @@ import type { Cell, GradebookColumn } from '#shared/class/marks/gradebook.ts';
 import { m } from '#messages';
 import { dayWords } from './dates.ts';
 import { homeworkTitle } from './homework.ts';
-import type { Sitting } from '#shared/class/model/sections.ts';
+import type { Sitting } from '#shared/class/base/sections.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 
 /** `detail`: a meeting's topic and day, a homework's title or an upload's weight. `missing` and `pending` name its empty cells. */

@@ -1,4 +1,4 @@
-import type { Task } from '#shared/class/model/homework.ts';
+import type { Task } from '#shared/class/homework/homework.ts';
 import { CHAPTERS } from '#shared/learning/course/course.ts';
 import type { HomeworkSummary } from '#shared/wire/class-view.ts';
 import { m } from '#messages';

@@ -1,7 +1,7 @@
 /** Tells students apart on the dashboard, by their identifiers on the roster. */
-import type { RecordView } from '#shared/class/students/records.ts';
-import { grouped, memo } from '#shared/class/collections.ts';
-import { identifiersOf, rosterKeysOf, type Identifiers, type RosterEntry } from '#shared/class/students/roster.ts';
+import type { RecordView } from '#shared/class/people/records/records.ts';
+import { grouped, memo } from '#shared/class/base/collections.ts';
+import { identifiersOf, rosterKeysOf, type Identifiers, type RosterEntry } from '#shared/class/people/roster/roster.ts';
 import { plainKey } from '#shared/engine/room/names.ts';
 import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
 import { m } from '#messages';

@@ -1,5 +1,5 @@
-import type { AttemptOutcome } from '#shared/class/marks/marks.ts';
-import type { MarkKind, SchemeField } from '#shared/class/model/marks.ts';
+import type { AttemptOutcome } from '#shared/class/evidence/work-marks.ts';
+import type { MarkKind, SchemeField } from '#shared/class/evidence/mark-pair.ts';
 import { m } from '#messages';
 
 export function markKindWords(kind: MarkKind): string {

@@ -1,23 +1,23 @@
-import { assignmentIn, attemptByToken, isAssignedTo, worksheetByToken } from '#shared/class/state/assignments.ts';
-import { isGuest, isMeetingOn, sittingOf } from '#shared/class/state/sittings.ts';
-import { recordsIn, type StudentRecord } from '#shared/class/students/records.ts';
-import { isOverridden, shownIdOf } from '#shared/class/students/devices.ts';
+import { assignmentIn, attemptByToken, isAssignedTo, worksheetByToken } from '#shared/class/homework/assignments.ts';
+import { isGuest, isMeetingOn, sittingOf } from '#shared/class/meetings/sittings.ts';
+import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
+import { isOverridden, shownIdOf } from '#shared/class/people/devices/devices.ts';
 import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
 import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
-import type { Person } from '#shared/class/model/people.ts';
+import type { Person } from '#shared/class/base/people.ts';
 import type { WorkerCaller } from '#shared/host/class/homework-workers.ts';
 import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
-import { worksheetView, type WorksheetView } from '#shared/class/marks/worksheets.ts';
+import { worksheetView, type WorksheetView } from '#shared/class/homework/worksheets.ts';
 import { assignmentCard, attemptViews, deadlineView, worksheetResults } from '#shared/host/class/assignment-views.ts';
 import { hashToken } from '../../system/random-ids.ts';
-import type { Worksheet } from '#shared/class/model/homework.ts';
+import type { Worksheet } from '#shared/class/homework/homework.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
 import type { Handlers, Caller } from '../caller.ts';
 import { asInstructor, introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
-import { hasTry } from '#shared/class/marks/tries.ts';
+import { hasTry } from '#shared/class/marks/whose-work/counted-try.ts';
 
 export const ASSIGNMENT_HANDLERS = {
   assignment: withClassCode((classroom, { assignment: number, as }) => {

@@ -1,4 +1,4 @@
-import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/model/people.ts';
+import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/base/people.ts';
 import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
 import { hashToken } from '../../system/random-ids.ts';
@@ -8,8 +8,8 @@ import { hashPassphrase, matchesPassphrase } from '../../system/passphrase-hash.
 import type { Handlers } from '../caller.ts';
 import { asInstructor, asStudent, withClassCode } from './preconditions.ts';
 import { classCreatorOf, linkOwnerAccount } from './sign-in.ts';
-import { teacherByToken } from '#shared/class/state/students.ts';
-import { sittingOf } from '#shared/class/state/sittings.ts';
+import { teacherByToken } from '#shared/class/people/students.ts';
+import { sittingOf } from '#shared/class/meetings/sittings.ts';
 
 export const CLASS_HANDLERS = {
   openClass: async (caller, { token, settings, plan, passphrase, password, proof, mustTie, rehearsal }) => {

@@ -1,6 +1,6 @@
 /** Handlers for a debrief that a presenter leads. Members of the class or room send these requests. */
-import { isAnswerSecret } from '#shared/class/state/discussion.ts';
-import { findClassGame } from '#shared/class/state/games.ts';
+import { isAnswerSecret } from '#shared/class/meetings/discussion/open-discussion.ts';
+import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
 import type { DebriefSubscriber, DebriefPresenter } from '#shared/host/base/debrief-presenter.ts';
 import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
 import type { EnteredRoom } from '#shared/host/requests/entered-rooms.ts';

@@ -1,13 +1,13 @@
 /** Handlers with which a student's device gets into a class: by a name, by a personal link, or by a code from another device. */
 import { randomInt } from 'node:crypto';
-import { hasBegun } from '#shared/class/state/assignments.ts';
-import { sittingOf } from '#shared/class/state/sittings.ts';
-import type { Introduction } from '#shared/class/students/newcomers.ts';
-import { nameIn, recordWithLink } from '#shared/class/students/records.ts';
+import { hasBegun } from '#shared/class/homework/assignments.ts';
+import { sittingOf } from '#shared/class/meetings/sittings.ts';
+import type { Introduction } from '#shared/class/people/devices/newcomers.ts';
+import { nameIn, recordWithLink } from '#shared/class/people/records/records.ts';
 import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
-import { PAIRING_MS } from '#shared/class/parts/pins.ts';
-import { typedUnder } from '#shared/class/students/inheritance.ts';
+import { PAIRING_MS } from '#shared/class/people/pins-part.ts';
+import { typedUnder } from '#shared/class/people/devices/inheritance.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import type { Answer, TypedWork } from '#shared/wire/wire.ts';
 import { hashToken } from '../../system/random-ids.ts';

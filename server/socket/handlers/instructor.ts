@@ -1,14 +1,18 @@
 /** Handlers for requests that only the teaching team of a class may send. */
-import { memo } from '#shared/class/collections.ts';
+import { memo } from '#shared/class/base/collections.ts';
 import { materialOf } from '#shared/class/material/extract.ts';
-import { splitMaterial } from '#shared/class/material/parts.ts';
-import { NO_MATERIAL, type Material } from '#shared/class/model/material.ts';
-import { meetingProtocol } from '#shared/class/protocol.ts';
-import { discussionNotes, otherVotes, type DiscussionNotes } from '#shared/class/questions/discussion-views.ts';
-import { ticketQuestionAt, ticketGrid } from '#shared/class/questions/ticket-answers.ts';
-import { draftIn } from '#shared/class/state/assignments.ts';
-import { findClassGame } from '#shared/class/state/games.ts';
-import type { RuleBreak } from '#shared/class/marks/activity-by-person.ts';
+import { splitMaterial } from '#shared/class/material/pieces.ts';
+import { NO_MATERIAL, type Material } from '#shared/class/material/material.ts';
+import { meetingProtocol } from '#shared/class/base/protocol.ts';
+import {
+  discussionNotes,
+  otherVotes,
+  type DiscussionNotes,
+} from '#shared/class/meetings/discussion/discussion-views.ts';
+import { ticketQuestionAt, ticketGrid } from '#shared/class/meetings/ticket/ticket-answers.ts';
+import { draftIn } from '#shared/class/homework/assignments.ts';
+import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
+import type { RuleBreak } from '#shared/class/marks/games/activity-by-person.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import { refused } from '#shared/wire/refusal.ts';
@@ -16,13 +20,13 @@ import type { Requests } from '#shared/wire/schemas.ts';
 import type { Handlers, Caller } from '../caller.ts';
 import { asInstructor } from './preconditions.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
-import type { ClassState } from '#shared/class/model/class.ts';
-import type { Subject } from '#shared/class/model/discussion.ts';
-import { findMeeting } from '#shared/class/state/meeting-list.ts';
+import type { ClassState } from '#shared/class/base/class.ts';
+import type { Subject } from '#shared/class/meetings/discussion/discussion.ts';
+import { findMeeting } from '#shared/class/meetings/meeting-list.ts';
 import { meetingView } from '#shared/wire/meeting-view.ts';
 import { attendanceAt } from '#shared/class/marks/attendance.ts';
 import { recapView } from '#shared/host/class/recap-views.ts';
-import { ticketHolderIn, withCountedVotes } from '#shared/class/marks/meeting-work.ts';
+import { ticketHolderIn, withCountedVotes } from '#shared/class/marks/whose-work/meeting-work.ts';
 
 /** In characters. This many can arrive over a slow link before the request times out. */
 const PART_SIZE = 250_000;

@@ -1,12 +1,12 @@
 /** Preconditions that many handlers share: the sender is the instructor, the class code exists, or a name is valid. */
-import type { SelfIdentification } from '#shared/class/students/identify.ts';
+import type { SelfIdentification } from '#shared/class/people/roster/identify.ts';
 import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
 import { isNamesake, sameName, tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Caller } from '../caller.ts';
-import type { Student } from '#shared/class/model/people.ts';
-import type { Device } from '#shared/class/students/devices.ts';
+import type { Student } from '#shared/class/base/people.ts';
+import type { Device } from '#shared/class/people/devices/devices.ts';
 
 type Serve<Subject, Payload, Given> = (subject: Subject, payload: Payload, caller: Caller) => Given;
 

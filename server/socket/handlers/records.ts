@@ -1,8 +1,8 @@
-import { peopleIn } from '#shared/class/state/assignments.ts';
-import { deletionRequests, isStudent } from '#shared/class/state/students.ts';
-import { clashesBetween } from '#shared/class/students/adjustments.ts';
-import { recordViews, type RecordCommand } from '#shared/class/students/records.ts';
-import { tidyEntry, withoutDuplicates, type StudentKey } from '#shared/class/students/roster.ts';
+import { peopleIn } from '#shared/class/homework/assignments.ts';
+import { deletionRequests, isStudent } from '#shared/class/people/students.ts';
+import { clashesBetween } from '#shared/class/people/records/adjustments.ts';
+import { recordViews, type RecordCommand } from '#shared/class/people/records/records.ts';
+import { tidyEntry, withoutDuplicates, type StudentKey } from '#shared/class/people/roster/roster.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
 import { sameName, tidyName } from '#shared/engine/room/names.ts';
@@ -10,11 +10,11 @@ import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { newToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { asInstructor } from './preconditions.ts';
-import { withSection } from '#shared/class/students/sections.ts';
-import { EVERY_COLUMN, type MarkChange } from '#shared/class/students/mark-history.ts';
-import { unapprovedIn } from '#shared/class/students/devices.ts';
-import { deviceViews } from '#shared/class/marks/conflicts.ts';
-import type { Authorship } from '#shared/class/model/team.ts';
+import { withSection } from '#shared/class/people/sections.ts';
+import { EVERY_COLUMN, type MarkChange } from '#shared/class/people/records/mark-history.ts';
+import { unapprovedIn } from '#shared/class/people/devices/devices.ts';
+import { deviceViews } from '#shared/class/marks/whose-work/conflicts.ts';
+import type { Authorship } from '#shared/class/people/team.ts';
 
 export const RECORDS = {
   roster: asInstructor(async (classroom, request) => {

@@ -1,7 +1,7 @@
 /** Handlers for campus sign-in, which yields an instructor's token or a student's personal link (ADR 56). */
-import type { ClassState } from '#shared/class/model/class.ts';
-import { hasRole, OWNER, type TeacherId } from '#shared/class/model/team.ts';
-import { waitingAccountViews } from '#shared/class/students/accounts.ts';
+import type { ClassState } from '#shared/class/base/class.ts';
+import { hasRole, OWNER, type TeacherId } from '#shared/class/people/team.ts';
+import { waitingAccountViews } from '#shared/class/people/records/accounts.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { AccountClass } from '#shared/wire/wire.ts';

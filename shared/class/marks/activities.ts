@@ -9,17 +9,17 @@ import {
   type ActivityMiss,
   type Scope,
   type Work,
-} from '../model/evidence.ts';
-import type { ClassState, EventOf } from '../model/class.ts';
-import { hasLegacyGrades } from '../state/games.ts';
-import { countingStatusOf, gamesCountingStatus, type CountingStatus } from '../state/counting.ts';
-import { participationOf } from './marks.ts';
-import { missCauseOf, type MissCause } from './misses.ts';
+} from '../evidence/evidence.ts';
+import type { ClassState, EventOf } from '../base/class.ts';
+import { hasLegacyGrades } from '../meetings/rooms/games.ts';
+import { countingStatusOf, gamesCountingStatus, type CountingStatus } from '../meetings/participation/counting.ts';
+import { participationOf } from '../evidence/work-marks.ts';
+import { missCauseOf, type MissCause } from '../meetings/participation/misses.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
-import { countedAs, isGame, markedWork } from '../state/turnout.ts';
-import { currentTraits } from '../model/step-traits.ts';
-import { ACTIVITY_RULES, countingAt, fullPortfolio } from '../steps/table.ts';
-import type { ActivityRules } from '../steps/step-rules.ts';
+import { countedAs, isGame, markedWork } from '../meetings/participation/turnout.ts';
+import { currentTraits } from '../meetings/agenda/step-traits.ts';
+import { ACTIVITY_RULES, countingAt, fullPortfolio } from '../meetings/steps/table.ts';
+import type { ActivityRules } from '../meetings/steps/step-rules.ts';
 
 /** These fields are set only for an activity that the student missed in a meeting at which they were present. */
 interface Missed {

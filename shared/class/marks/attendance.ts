@@ -1,15 +1,15 @@
 /** Who came to a meeting, in any of its sittings, and how they did in its puzzles. */
 import type { Outlined } from '../../engine/game/outline.ts';
-import { workIn } from '../model/evidence.ts';
-import type { RecordId } from '../model/people.ts';
-import type { Section } from '../model/sections.ts';
-import type { ClassState } from '../model/class.ts';
-import { activityPuzzleOf } from '../state/puzzle-work.ts';
-import { sittingsOf } from '../state/sittings.ts';
-import { nameIn, recordsIn, type Register, type StudentRecord } from '../students/records.ts';
-import { sectionOf } from '../students/sections.ts';
-import { fullPortfolio } from '../steps/table.ts';
-import { joinedAfterMeeting } from '../students/joining.ts';
+import { workIn } from '../evidence/evidence.ts';
+import type { RecordId } from '../base/people.ts';
+import type { Section } from '../base/sections.ts';
+import type { ClassState } from '../base/class.ts';
+import { activityPuzzleOf } from '../meetings/steps/puzzle-work.ts';
+import { sittingsOf } from '../meetings/sittings.ts';
+import { nameIn, recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
+import { sectionOf } from '../people/sections.ts';
+import { fullPortfolio } from '../meetings/steps/table.ts';
+import { joinedAfterMeeting } from './joining.ts';
 
 export interface Attendee {
   readonly record: RecordId;

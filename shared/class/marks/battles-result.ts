@@ -3,14 +3,14 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import { scoreOf, type BattleScore } from '../../engine/room/battle-set.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
-import { memo } from '../collections.ts';
-import type { ClassState } from '../model/class.ts';
-import { workIn, type Activity, type Evidence } from '../model/evidence.ts';
-import { playActivity } from '../state/turnout.ts';
-import { isOnlyPlay, traitsOf, type StepTraits } from '../model/step-traits.ts';
-import { recordsIn, type Register } from '../students/records.ts';
-import { classNeeds, type ClassNeed } from './class-needs.ts';
-import { currentWeek, pastOf, standingsOfStudent, type WeekInView } from './meeting-standings.ts';
+import { memo } from '../base/collections.ts';
+import type { ClassState } from '../base/class.ts';
+import { workIn, type Activity, type Evidence } from '../evidence/evidence.ts';
+import { playActivity } from '../meetings/participation/turnout.ts';
+import { isOnlyPlay, traitsOf, type StepTraits } from '../meetings/agenda/step-traits.ts';
+import { recordsIn, type Register } from '../people/records/records.ts';
+import { classNeeds, type ClassNeed } from './standings/class-needs.ts';
+import { currentWeek, pastOf, standingsOfStudent, type WeekInView } from './standings/meeting-standings.ts';
 
 type SharedNeeds = readonly { readonly concept: Concept; readonly students: number }[];
 

@@ -3,12 +3,12 @@
  * export reads it through `cellOf`, so they cannot disagree.
  */
 import type { Lesson } from '../../learning/lessons/lesson.ts';
-import type { Scope } from '../model/evidence.ts';
-import type { Task } from '../model/homework.ts';
-import type { ColumnId, MarkKind, MarkPair, UploadSettings } from '../model/marks.ts';
-import type { Adjustment, UploadedPoints } from '../students/adjustments.ts';
-import { type DeviceView, type RecordView } from '../students/records.ts';
-import type { SectionDeadline } from '../model/sections.ts';
+import type { Scope } from '../evidence/evidence.ts';
+import type { Task } from '../homework/homework.ts';
+import type { ColumnId, MarkKind, MarkPair, UploadSettings } from '../evidence/mark-pair.ts';
+import type { Adjustment, UploadedPoints } from '../people/records/adjustments.ts';
+import { type DeviceView, type RecordView } from '../people/records/records.ts';
+import type { SectionDeadline } from '../base/sections.ts';
 
 interface Column {
   readonly id: ColumnId;

@@ -1,11 +1,11 @@
 /** What a homework's deadlines mean for its marks: whose work is still awaited, and whether its keys are sealed. */
-import type { ClassState } from '../model/class.ts';
-import { finalAt, type ClockGap } from '../model/clock-gaps.ts';
-import type { Assignment } from '../model/homework.ts';
-import type { Section } from '../model/sections.ts';
-import { assignmentIn, deadlineFor, isAcceptingWork } from '../state/assignments.ts';
-import { recordsIn, type Register, type StudentRecord } from '../students/records.ts';
-import { sectionOf } from '../students/sections.ts';
+import type { ClassState } from '../base/class.ts';
+import { finalAt, type ClockGap } from '../base/clock-gaps.ts';
+import type { Assignment } from '../homework/homework.ts';
+import type { Section } from '../base/sections.ts';
+import { assignmentIn, deadlineFor, isAcceptingWork } from '../homework/assignments.ts';
+import { recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
+import { sectionOf } from '../people/sections.ts';
 import { homeworkColumnId } from './gradebook.ts';
 
 /** For this long after the clock has jumped ahead, a deadline that it has jumped over may turn out not to have passed. */

@@ -1,8 +1,8 @@
 /** A student's own row of the gradebook, as one of their devices may see it. */
-import { hasBegun, cameAfter } from '../state/assignments.ts';
-import { sittingsAttended } from '../state/sittings.ts';
-import { isOverridden, shownIdOf, type Device, type Enrolled } from '../students/devices.ts';
-import { rosterOf } from '../students/records.ts';
+import { hasBegun, cameAfter } from '../homework/assignments.ts';
+import { sittingsAttended } from '../meetings/sittings.ts';
+import { isOverridden, shownIdOf, type Device, type Enrolled } from '../people/devices/devices.ts';
+import { rosterOf } from '../people/records/records.ts';
 import type { Gradebook, GradebookColumn, GradebookRow } from './gradebook.ts';
 
 /** `book` has only the row of `device.own`. The device may have given nothing but a name, so it gets no details from the roster. */

@@ -1,15 +1,22 @@
 import type { Outlined } from '../../engine/game/outline.ts';
-import { NO_WORK, isUnanswered, quizId, workIn, type Evidence, type Scope, type Work } from '../model/evidence.ts';
-import { contentsOf, ownTask, requiredStreakOf, type Task, type Worksheet } from '../model/homework.ts';
-import type { Marks, SittingResult } from '../model/marks.ts';
-import type { ClassState } from '../model/class.ts';
-import { assignmentIn, hasSharedBlueprint, worksheetsAt } from '../state/assignments.ts';
-import { isGradedByTicket, schemeOf } from '../state/sittings.ts';
-import { masterySum, resultOf, shareSum, tasksSum, type MarkSum } from './mark-sums.ts';
-import { attemptsSum, questionSetMarks, questionSetSum, marksOf, participationOf, ticketMarks } from './marks.ts';
-import { masteredIn, masteryOf, questionsLeft, type Mastery } from '../model/mastery.ts';
-import { markedWork, withMissedWork } from '../state/turnout.ts';
-import { currentTraits } from '../model/step-traits.ts';
+import { NO_WORK, isUnanswered, quizId, workIn, type Evidence, type Scope, type Work } from '../evidence/evidence.ts';
+import { contentsOf, ownTask, requiredStreakOf, type Task, type Worksheet } from '../homework/homework.ts';
+import type { Marks, SittingResult } from '../evidence/mark-pair.ts';
+import type { ClassState } from '../base/class.ts';
+import { assignmentIn, hasSharedBlueprint, worksheetsAt } from '../homework/assignments.ts';
+import { isGradedByTicket, schemeOf } from '../meetings/sittings.ts';
+import { masterySum, resultOf, shareSum, tasksSum, type MarkSum } from '../evidence/mark-sums.ts';
+import {
+  attemptsSum,
+  questionSetMarks,
+  questionSetSum,
+  marksOf,
+  participationOf,
+  ticketMarks,
+} from '../evidence/work-marks.ts';
+import { masteredIn, masteryOf, questionsLeft, type Mastery } from '../evidence/mastery.ts';
+import { markedWork, withMissedWork } from '../meetings/participation/turnout.ts';
+import { currentTraits } from '../meetings/agenda/step-traits.ts';
 
 export function marksInScope(protocols: Outlined, state: ClassState, scope: Scope): Readonly<Record<string, Marks>> {
   const sheets = 'assignment' in scope ? worksheetsAt(state, scope.assignment) : [];

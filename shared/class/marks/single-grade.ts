@@ -1,9 +1,9 @@
 /** The single grade from 0 to 100 that earlier releases gave, with its breakdown. Exports still have its columns. */
-import type { Grade, GradePart, GradeStanding } from '../model/marks.ts';
+import type { Grade, GradePart, GradeStanding } from '../evidence/mark-pair.ts';
 import type { LessonResult } from '../../learning/lessons/result.ts';
-import type { Student } from '../model/people.ts';
-import type { StudentActivity } from './activity-by-person.ts';
-import { POLL_QUESTIONS, type PollView } from '../model/polls.ts';
+import type { Student } from '../base/people.ts';
+import type { StudentActivity } from './games/activity-by-person.ts';
+import { POLL_QUESTIONS, type PollView } from '../meetings/polls/polls.ts';
 
 export const GRADE_WEIGHTS = { part: 40, answers: 40, rules: 20 } as const;
 /** With this many broken rules, the `rules` part earns no points. */

@@ -1,12 +1,12 @@
 /** Combines a meeting's sittings into one gradebook column: which sitting counts for a student, and who has yet to meet. */
 import type { Outlined } from '../../engine/game/outline.ts';
-import { memo } from '../collections.ts';
-import type { SittingResult } from '../model/marks.ts';
-import type { Section, Sitting } from '../model/sections.ts';
-import type { ClassState } from '../model/class.ts';
-import { sittingOf } from '../state/sittings.ts';
+import { memo } from '../base/collections.ts';
+import type { SittingResult } from '../evidence/mark-pair.ts';
+import type { Section, Sitting } from '../base/sections.ts';
+import type { ClassState } from '../base/class.ts';
+import { sittingOf } from '../meetings/sittings.ts';
 import { sittingResultsOf } from './scope-marks.ts';
-import { currentTraits } from '../model/step-traits.ts';
+import { currentTraits } from '../meetings/agenda/step-traits.ts';
 
 export interface HeldSitting extends SittingResult, Sitting {
   readonly number: number;

@@ -1,8 +1,8 @@
 /** Fills the gradebook from the log and the register. */
 import type { Outlined } from '../../engine/game/outline.ts';
-import { grouped, memo } from '../collections.ts';
-import { scopeKey, type Scope } from '../model/evidence.ts';
-import type { Assignment } from '../model/homework.ts';
+import { grouped, memo } from '../base/collections.ts';
+import { scopeKey, type Scope } from '../evidence/evidence.ts';
+import type { Assignment } from '../homework/homework.ts';
 import {
   uploadsIn,
   type Grade,
@@ -10,15 +10,15 @@ import {
   type MarkPair,
   type SittingResult,
   type UploadHeading,
-} from '../model/marks.ts';
-import type { RecordId } from '../model/people.ts';
-import type { ClassState } from '../model/class.ts';
-import { deadlineFor, isAssignedTo, isAcceptingWork, isAssignmentOpen } from '../state/assignments.ts';
-import { hasLegacyGrades } from '../state/games.ts';
-import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
-import { deletionRequests } from '../state/students.ts';
-import type { Adjustment } from '../students/adjustments.ts';
-import { recordsIn, recordViews, type NameOf, type Register, type StudentRecord } from '../students/records.ts';
+} from '../evidence/mark-pair.ts';
+import type { RecordId } from '../base/people.ts';
+import type { ClassState } from '../base/class.ts';
+import { deadlineFor, isAssignedTo, isAcceptingWork, isAssignmentOpen } from '../homework/assignments.ts';
+import { hasLegacyGrades } from '../meetings/rooms/games.ts';
+import { hasFinalTicket, sittingOf } from '../meetings/sittings.ts';
+import { deletionRequests } from '../people/students.ts';
+import type { Adjustment } from '../people/records/adjustments.ts';
+import { recordsIn, recordViews, type NameOf, type Register, type StudentRecord } from '../people/records/records.ts';
 import {
   homeworkColumnId,
   type Gradebook,
@@ -28,16 +28,16 @@ import {
   type MeetingColumn,
 } from './gradebook.ts';
 import { extensionOf, isAwaited, isSealed, sealingAssignment } from './homework-deadlines.ts';
-import type { MarkSum } from './mark-sums.ts';
+import type { MarkSum } from '../evidence/mark-sums.ts';
 import { marksInScope, studentMarksIn } from './scope-marks.ts';
-import { isTicketSealed } from './sealed-tickets.ts';
-import { sectionOf, sectionsIn, withSection } from '../students/sections.ts';
-import { pointsOf } from '../students/uploaded-marks.ts';
+import { isTicketSealed } from './keys/sealed-tickets.ts';
+import { sectionOf, sectionsIn, withSection } from '../people/sections.ts';
+import { pointsOf } from './uploaded-marks.ts';
 import { hasSectionMet, heldSittings, missedSitting, type HeldSitting } from './sitting-marks.ts';
-import { joinedAfterHomework, joinedAfterMeeting } from '../students/joining.ts';
-import { conflictsOf, conflictView } from './conflicts.ts';
-import { countedHomework, type CountedHomework } from './homework-work.ts';
-import { countedVisit, type CountedVisit } from './meeting-work.ts';
+import { joinedAfterHomework, joinedAfterMeeting } from './joining.ts';
+import { conflictsOf, conflictView } from './whose-work/conflicts.ts';
+import { countedHomework, type CountedHomework } from './whose-work/homework-work.ts';
+import { countedVisit, type CountedVisit } from './whose-work/meeting-work.ts';
 
 interface Column {
   readonly heading: GradebookColumn;

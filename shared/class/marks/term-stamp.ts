@@ -3,17 +3,17 @@
  * what `gradebookOf` reads instead of building a gradebook. A change to one student leaves the others' stamps alone,
  * unless it alters a column for everyone.
  */
-import { digestOf } from '../agenda-edits.ts';
-import { memo } from '../collections.ts';
-import type { ClassState } from '../model/class.ts';
-import { workIn } from '../model/evidence.ts';
-import type { Assignment } from '../model/homework.ts';
-import { MARK_KINDS, uploadsIn, type ColumnId } from '../model/marks.ts';
-import { currentTraits } from '../model/step-traits.ts';
-import { isDamaged, recordsIn, type Register, type StudentRecord } from '../students/records.ts';
-import { sectionOf, sectionsIn } from '../students/sections.ts';
+import { digestOf } from '../meetings/agenda/concurrent-edits.ts';
+import { memo } from '../base/collections.ts';
+import type { ClassState } from '../base/class.ts';
+import { workIn } from '../evidence/evidence.ts';
+import type { Assignment } from '../homework/homework.ts';
+import { MARK_KINDS, uploadsIn, type ColumnId } from '../evidence/mark-pair.ts';
+import { currentTraits } from '../meetings/agenda/step-traits.ts';
+import { isDamaged, recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
+import { sectionOf, sectionsIn } from '../people/sections.ts';
 import { homeworkColumnId } from './gradebook.ts';
-import { sealedMeetings } from './sealed-tickets.ts';
+import { sealedMeetings } from './keys/sealed-tickets.ts';
 import { extensionOf } from './homework-deadlines.ts';
 
 const CLASS_STAMPS = memo<string>();

@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
 import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
-import { midnightOf } from '../calendar-day.ts';
-import type { LocalTime, Material } from '../model/material.ts';
+import { midnightOf } from '../base/calendar-day.ts';
+import type { LocalTime, Material } from './material.ts';
 import {
   CLASS_FORMAT,
   fault,
@@ -14,9 +14,9 @@ import {
   refuseFile,
   type Pictures,
   type AgendaFault,
-} from '../agenda-file.ts';
-import { readJson } from '../read-agenda-file.ts';
-import { stepRefusal } from '../steps/table.ts';
+} from './agenda-file.ts';
+import { readJson } from './read-agenda-file.ts';
+import { stepRefusal } from '../meetings/steps/table.ts';
 import { materialSchema } from './schema.ts';
 
 const VERSION = 1;

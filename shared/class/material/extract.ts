@@ -1,16 +1,16 @@
 /** Extracts a class's material. Only the fields listed here are copied, and none holds personal data. */
 import { customLessonIn, findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import { homeworkColumnId } from '../marks/gradebook.ts';
-import type { Assignment, HomeworkDraft } from '../model/homework.ts';
-import { uploadsIn, type ColumnId } from '../model/marks.ts';
-import type { Material } from '../model/material.ts';
-import type { MeetingAgenda, MeetingSummary } from '../model/meetings.ts';
-import type { KeyedOwn, OwnQuestion } from '../model/questions.ts';
-import type { ClassState } from '../model/class.ts';
-import { withoutId } from '../agenda-file.ts';
-import type { ClassProtocols } from '../protocol.ts';
-import { positionIn } from '../state/meeting-list.ts';
-import { withoutDebriefs } from '../model/agenda.ts';
+import type { Assignment, HomeworkDraft } from '../homework/homework.ts';
+import { uploadsIn, type ColumnId } from '../evidence/mark-pair.ts';
+import type { Material } from './material.ts';
+import type { MeetingAgenda, MeetingSummary } from '../meetings/meeting.ts';
+import type { KeyedOwn, OwnQuestion } from '../base/questions.ts';
+import type { ClassState } from '../base/class.ts';
+import { withoutId } from './agenda-file.ts';
+import type { ClassProtocols } from '../base/protocol.ts';
+import { positionIn } from '../meetings/meeting-list.ts';
+import { withoutDebriefs } from '../meetings/agenda/agenda.ts';
 
 /** `meetings`: the past ones, the current one and those to come. One that had no date gets the day on which it was held. */
 export function materialOf(

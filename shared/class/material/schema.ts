@@ -3,15 +3,15 @@ import { selectableProtocols } from '../../engine/game/outline.ts';
 import { checkFields, number } from '../../engine/game/schemas.ts';
 import { sameName } from '../../engine/room/names.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
-import { calendarDay, checkDay } from '../calendar-day.ts';
-import { homeworkSchemas } from '../homework-schemas.ts';
-import { MAX_ASSIGNMENTS, MAX_LESSONS } from '../model/homework.ts';
-import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE, MARK_KINDS, MAX_UPLOADS } from '../model/marks.ts';
-import type { Material } from '../model/material.ts';
-import { LONGEST_TOPIC, MAX_DATES, MAX_MEETINGS } from '../model/meetings.ts';
-import { LONGEST_SECTION } from '../model/sections.ts';
-import { agendaSchema } from '../steps/table.ts';
-import { tidyLine } from '../tidy-line.ts';
+import { calendarDay, checkDay } from '../base/calendar-day.ts';
+import { homeworkSchemas } from '../homework/schemas.ts';
+import { MAX_ASSIGNMENTS, MAX_LESSONS } from '../homework/homework.ts';
+import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE, MARK_KINDS, MAX_UPLOADS } from '../evidence/mark-pair.ts';
+import type { Material } from './material.ts';
+import { LONGEST_TOPIC, MAX_DATES, MAX_MEETINGS } from '../meetings/meeting.ts';
+import { LONGEST_SECTION } from '../base/sections.ts';
+import { agendaSchema } from '../meetings/steps/table.ts';
+import { tidyLine } from '../base/tidy-line.ts';
 
 /** The length is checked first, so that a huge list is refused at once. */
 const list = <Item>(item: v.GenericSchema<unknown, Item>, most: number) =>

@@ -6,10 +6,10 @@ import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 import { causesIn, type Diagnosis, type Mistake } from '../../engine/replay/diagnosis.ts';
-import { actRows } from '../marks/acts-spreadsheet.ts';
-import type { Student } from '../model/people.ts';
-import type { PlayedProtocol } from '../protocol.ts';
-import type { FinishedGame } from '../questions/candidate-moments.ts';
+import { actRows } from '../marks/games/acts-spreadsheet.ts';
+import type { Student } from '../base/people.ts';
+import type { PlayedProtocol } from '../base/protocol.ts';
+import type { FinishedGame } from '../meetings/discussion/candidate-moments.ts';
 
 /** `agreed`: the armies won. `broken`: agreement broke. `failed`: it held, but the armies didn't win. */
 export type GameResult = 'agreed' | 'broken' | 'failed';

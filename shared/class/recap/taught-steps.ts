@@ -1,18 +1,18 @@
 /** A sitting's steps as they really went, each with its result. */
 import type { Outlined } from '../../engine/game/outline.ts';
-import { countedVisit } from '../marks/meeting-work.ts';
+import { countedVisit } from '../marks/whose-work/meeting-work.ts';
 import { heldSittings } from '../marks/sitting-marks.ts';
-import type { MeetingStep } from '../model/agenda.ts';
-import type { ClassState } from '../model/class.ts';
-import type { VoteTally } from '../model/discussion.ts';
-import { workIn } from '../model/evidence.ts';
-import { chronicleOf } from '../parts/chronicle.ts';
-import { talliesIn, wasRevealed } from '../state/discussion.ts';
-import { activityPuzzleOf } from '../state/puzzle-work.ts';
-import { shownSteps } from '../state/shown-agenda.ts';
-import { fullPortfolio } from '../steps/table.ts';
-import type { StudentRecord } from '../students/records.ts';
-import { traitsOf } from '../model/step-traits.ts';
+import type { MeetingStep } from '../meetings/agenda/agenda.ts';
+import type { ClassState } from '../base/class.ts';
+import type { VoteTally } from '../meetings/discussion/discussion.ts';
+import { workIn } from '../evidence/evidence.ts';
+import { chronicleOf } from './chronicle-part.ts';
+import { talliesIn, wasRevealed } from '../meetings/discussion/open-discussion.ts';
+import { activityPuzzleOf } from '../meetings/steps/puzzle-work.ts';
+import { shownSteps } from '../meetings/agenda/shown-agenda.ts';
+import { fullPortfolio } from '../meetings/steps/table.ts';
+import type { StudentRecord } from '../people/records/records.ts';
+import { traitsOf } from '../meetings/agenda/step-traits.ts';
 
 export interface Share {
   readonly count: number;

@@ -1,9 +1,13 @@
 /** Picks a recap's moments from a discussion's shortlist, for which it searches only a few promising games. */
 import { conceptOfRule, type Concept } from '../../learning/questions/concepts.ts';
-import { grouped } from '../collections.ts';
-import type { Origin } from '../model/discussion.ts';
-import type { PlayedProtocol } from '../protocol.ts';
-import { pickBestMoments, type MomentQuestion, type RankedSubject } from '../questions/instructive-moments.ts';
+import { grouped } from '../base/collections.ts';
+import type { Origin } from '../meetings/discussion/discussion.ts';
+import type { PlayedProtocol } from '../base/protocol.ts';
+import {
+  pickBestMoments,
+  type MomentQuestion,
+  type RankedSubject,
+} from '../meetings/discussion/instructive-moments.ts';
 import type { GameDigest, RuleMark } from './game-digest.ts';
 
 export interface WorthShowing extends Pick<RankedSubject, 'upset'> {

@@ -1,5 +1,5 @@
 /** Reads the recorded gaps in the servers' heartbeat: which of them correct a wrong clock, and how far the clock can be trusted (ADR 70). */
-import { lengthOf, SHORTEST_OUTAGE_MS, type ClockGap, type Jump } from '../../class/model/clock-gaps.ts';
+import { lengthOf, SHORTEST_OUTAGE_MS, type ClockGap, type Jump } from '../../class/base/clock-gaps.ts';
 
 /** A jump ahead is trusted once servers have run for this long after it, in one go or in many. */
 const TRUSTED_AFTER_MS = 24 * 60 * 60_000;

@@ -1,6 +1,11 @@
 /** Judges the record of a game for a host. The host does not depend on where this runs. */
-import { ruleBreaksOf, activityIn, type RuleBreak, type GameActivity } from '../../class/marks/activity-by-person.ts';
-import { isPlayed } from '../../class/protocol.ts';
+import {
+  ruleBreaksOf,
+  activityIn,
+  type RuleBreak,
+  type GameActivity,
+} from '../../class/marks/games/activity-by-person.ts';
+import { isPlayed } from '../../class/base/protocol.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { judge, readRecord, type JudgeResult } from '../../engine/judge/judge.ts';
 import type { Failure } from '../../engine/replay/diagnosis.ts';

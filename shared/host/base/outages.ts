@@ -5,7 +5,7 @@ import {
   SHORTEST_OUTAGE_MS,
   type ClockGap,
   type Jump,
-} from '../../class/model/clock-gaps.ts';
+} from '../../class/base/clock-gaps.ts';
 import { clockHistoryOf, type ClockHistory } from './clock-history.ts';
 import { every, type Clock } from './clock.ts';
 import type { Log } from './deps.ts';

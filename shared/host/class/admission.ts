@@ -1,6 +1,6 @@
 /** Lets students' devices into a class: by a typed name, or by a personal link. */
-import { type Joined, type Student } from '../../class/model/people.ts';
-import { studentByToken } from '../../class/state/students.ts';
+import { type Joined, type Student } from '../../class/base/people.ts';
+import { studentByToken } from '../../class/people/students.ts';
 import {
   deviceIn,
   isAdmissible,
@@ -9,8 +9,8 @@ import {
   leftAs,
   type Device,
   type Enrolled,
-} from '../../class/students/devices.ts';
-import { isIdentifierOf, isRespelling } from '../../class/students/identify.ts';
+} from '../../class/people/devices/devices.ts';
+import { isIdentifierOf, isRespelling } from '../../class/people/roster/identify.ts';
 import {
   idleGuestIn,
   isClassFull,
@@ -19,8 +19,8 @@ import {
   type Introduction,
   type Newcomer,
   type Placement,
-} from '../../class/students/newcomers.ts';
-import { nameIn, partsHeldWith, partsOfDevice, withFields, type Register } from '../../class/students/records.ts';
+} from '../../class/people/devices/newcomers.ts';
+import { nameIn, partsHeldWith, partsOfDevice, withFields, type Register } from '../../class/people/records/records.ts';
 import { withoutNumber } from '../../engine/room/names.ts';
 import { nameTakenRefusal, refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassLog } from './class-log.ts';
@@ -28,11 +28,11 @@ import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import type { DeviceCommands } from './device-commands.ts';
-import { withDoubt } from '../../class/students/doubts.ts';
-import { typedUnder, withLinkShown, type Inheritance } from '../../class/students/inheritance.ts';
-import { joinedNow } from '../../class/students/joining.ts';
-import { withWorkMoved } from '../../class/students/merges.ts';
-import { deviceViews } from '../../class/marks/conflicts.ts';
+import { withDoubt } from '../../class/people/devices/doubts.ts';
+import { typedUnder, withLinkShown, type Inheritance } from '../../class/people/devices/inheritance.ts';
+import { joinedNow } from '../../class/marks/joining.ts';
+import { withWorkMoved } from '../../class/people/records/merges.ts';
+import { deviceViews } from '../../class/marks/whose-work/conflicts.ts';
 
 export type PlacedName = Extract<Placement, Newcomer>;
 

@@ -1,5 +1,5 @@
-import { homeworkOf } from '../../class/parts/homework.ts';
-import type { ClassProtocols } from '../../class/protocol.ts';
+import { homeworkOf } from '../../class/homework/assignments-part.ts';
+import type { ClassProtocols } from '../../class/base/protocol.ts';
 import {
   assignmentIn,
   attemptsAt,
@@ -10,16 +10,16 @@ import {
   isAcceptingWork,
   questionCount,
   worksheetsAt,
-} from '../../class/state/assignments.ts';
-import { ownTask, type Assignment, type Homework, type WorkTerms } from '../../class/model/homework.ts';
-import { isPostponed } from '../../class/model/clock-gaps.ts';
-import { scopeKey } from '../../class/model/evidence.ts';
+} from '../../class/homework/assignments.ts';
+import { ownTask, type Assignment, type Homework, type WorkTerms } from '../../class/homework/homework.ts';
+import { isPostponed } from '../../class/base/clock-gaps.ts';
+import { scopeKey } from '../../class/evidence/evidence.ts';
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
-import { memo } from '../../class/collections.ts';
-import type { StudentRecord } from '../../class/students/records.ts';
+import { memo } from '../../class/base/collections.ts';
+import type { StudentRecord } from '../../class/people/records/records.ts';
 import { extensionOf } from '../../class/marks/homework-deadlines.ts';
-import { findClassGame } from '../../class/state/games.ts';
-import type { ClassState } from '../../class/model/class.ts';
+import { findClassGame } from '../../class/meetings/rooms/games.ts';
+import type { ClassState } from '../../class/base/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { forPlayers } from '../../learning/lessons/for-players.ts';
 import { examOf, type Lesson } from '../../learning/lessons/lesson.ts';
@@ -34,9 +34,9 @@ import type {
   OpenHomework,
   WorksheetResult,
 } from '../../wire/class-view.ts';
-import type { Section } from '../../class/model/sections.ts';
+import type { Section } from '../../class/base/sections.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
-import { countedHomework } from '../../class/marks/homework-work.ts';
+import { countedHomework } from '../../class/marks/whose-work/homework-work.ts';
 
 interface NamedClass {
   readonly state: ClassState;

@@ -2,10 +2,10 @@
  * Attempts at the assignments of a class. Each has its own room, which is reconciled like the class's other rooms. The
  * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
  */
-import type { ClassState } from '../../class/model/class.ts';
-import { type Assignment, type Attempt, type Worksheet, type WorkTerms } from '../../class/model/homework.ts';
-import type { Person } from '../../class/model/people.ts';
-import { isPlayed, playedIn } from '../../class/protocol.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { type Assignment, type Attempt, type Worksheet, type WorkTerms } from '../../class/homework/homework.ts';
+import type { Person } from '../../class/base/people.ts';
+import { isPlayed, playedIn } from '../../class/base/protocol.ts';
 import {
   assignmentIn,
   attemptByToken,
@@ -17,8 +17,8 @@ import {
   lessonOf,
   worksheetByToken,
   worksheetRefusal,
-} from '../../class/state/assignments.ts';
-import { findClassGame } from '../../class/state/games.ts';
+} from '../../class/homework/assignments.ts';
+import { findClassGame } from '../../class/meetings/rooms/games.ts';
 import { examOf, type Lesson } from '../../learning/lessons/lesson.ts';
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';

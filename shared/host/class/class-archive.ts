@@ -1,5 +1,5 @@
 /** Keeps a class quick to open: it takes snapshots, moves finished work to caches ("shelves"), and loads those on request. */
-import { scopeKey, workIn, type Scope } from '../../class/model/evidence.ts';
+import { scopeKey, workIn, type Scope } from '../../class/evidence/evidence.ts';
 import {
   EMPTY_SHELF,
   scopesOf,
@@ -9,9 +9,9 @@ import {
   withShelfRecalled,
   withWork,
   type ArchiveShelf,
-} from '../../class/shelves.ts';
-import { trimClassState } from '../../class/class.ts';
-import type { ClassState } from '../../class/model/class.ts';
+} from '../../class/marks/shelves.ts';
+import { trimClassState } from '../../class/whole/class.ts';
+import type { ClassState } from '../../class/base/class.ts';
 import { chunksSize, type Append } from '../base/store.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassDeps } from './deps.ts';
@@ -24,7 +24,7 @@ import {
   type StoredLog,
   type StoredShelf,
 } from './snapshots.ts';
-import { storedScopes } from '../../class/state/sittings.ts';
+import { storedScopes } from '../../class/meetings/sittings.ts';
 
 /**
  * A snapshot is taken once the log since the last one has `least` characters, and `share` of that snapshot's size. The

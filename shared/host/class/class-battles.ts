@@ -1,8 +1,8 @@
 /** Runs a step of battles: it seats whoever is waiting, opens rooms as they are needed, and starts each room's next battle. */
 import { rulesLearnt } from '../../class/marks/battles-result.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import { workIn } from '../../class/model/evidence.ts';
-import { meetingProtocol } from '../../class/protocol.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { workIn } from '../../class/evidence/evidence.ts';
+import { meetingProtocol } from '../../class/base/protocol.ts';
 import {
   currentBattle,
   decideNextBattle,
@@ -11,8 +11,8 @@ import {
   settingsOfBattle,
   startsBattles,
   type LiveAttendance,
-} from '../../class/steps/battles.ts';
-import { gameKindIn } from '../../class/model/step-traits.ts';
+} from '../../class/meetings/steps/battles.ts';
+import { gameKindIn } from '../../class/meetings/agenda/step-traits.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import { BOT_TAKEOVER_MS } from '../../engine/room/battle.ts';

@@ -1,7 +1,7 @@
 /** The personal data of a class: the names that people typed, and the register. No log contains them, so they can be deleted. */
-import { peopleIn } from '../../class/state/assignments.ts';
-import { salvagedRegister, type CheckedRows } from '../../class/students/damaged-records.ts';
-import { identify, type IdentityMatch, type SelfIdentification } from '../../class/students/identify.ts';
+import { peopleIn } from '../../class/homework/assignments.ts';
+import { salvagedRegister, type CheckedRows } from '../../class/people/records/damaged-records.ts';
+import { identify, type IdentityMatch, type SelfIdentification } from '../../class/people/roster/identify.ts';
 import {
   isDamaged,
   nameIn,
@@ -12,24 +12,24 @@ import {
   type NameOf,
   type Register,
   type StudentRecord,
-} from '../../class/students/records.ts';
-import type { RecordId } from '../../class/model/people.ts';
-import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/students/roster.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import { registerFromRows, rowsOfRegister } from '../../class/students/stored-records.ts';
+} from '../../class/people/records/records.ts';
+import type { RecordId } from '../../class/base/people.ts';
+import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/people/roster/roster.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { registerFromRows, rowsOfRegister } from '../../class/people/records/stored-records.ts';
 import { isNamesake, uniqueName } from '../../engine/room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
-import { COLLEAGUE_ID } from '../../class/model/team.ts';
-import type { Section } from '../../class/model/sections.ts';
-import { sectionOf, sectionsIn } from '../../class/students/sections.ts';
-import { withFirstSections } from '../../class/students/first-sections.ts';
-import { deviceIn, isProvisional, type Device, type Enrolled } from '../../class/students/devices.ts';
-import { withNewcomer, type Newcomer } from '../../class/students/newcomers.ts';
-import { withEarlierDevices } from '../../class/students/earlier-devices.ts';
+import { COLLEAGUE_ID } from '../../class/people/team.ts';
+import type { Section } from '../../class/base/sections.ts';
+import { sectionOf, sectionsIn } from '../../class/people/sections.ts';
+import { withFirstSections } from '../../class/people/roster/first-sections.ts';
+import { deviceIn, isProvisional, type Device, type Enrolled } from '../../class/people/devices/devices.ts';
+import { withNewcomer, type Newcomer } from '../../class/people/devices/newcomers.ts';
+import { withEarlierDevices } from '../../class/people/devices/earlier-devices.ts';
 import { NameIndex } from './typed-names.ts';
 
 export interface StoredNames {

@@ -1,10 +1,10 @@
 /** Tracks the subscribers of a class, and how long everybody else has been away. */
-import type { Student } from '../../class/model/people.ts';
+import type { Student } from '../../class/base/people.ts';
 import type { ClassView, StudentOfClass, PresenceInClass } from '../../wire/class-view.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import type { Clock } from '../base/clock.ts';
 import { Presence, type Subscriber } from '../base/presence.ts';
-import type { TeacherId } from '../../class/model/team.ts';
+import type { TeacherId } from '../../class/people/team.ts';
 import { ConnectionHistory } from './connection-history.ts';
 import { SentHints } from './sent-hints.ts';
 

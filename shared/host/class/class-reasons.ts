@@ -1,8 +1,13 @@
 /** The reasons that students write with their second votes. They are stored like names, so that they can be erased. */
-import type { Discussion } from '../../class/model/discussion.ts';
-import type { Student } from '../../class/model/people.ts';
-import { REASON_LIMITS, type ListedReason, type ReasonLine, type StoredReason } from '../../class/model/reasons.ts';
-import type { DashboardDiscussion, StudentDiscussion } from '../../class/questions/discussion-views.ts';
+import type { Discussion } from '../../class/meetings/discussion/discussion.ts';
+import type { Student } from '../../class/base/people.ts';
+import {
+  REASON_LIMITS,
+  type ListedReason,
+  type ReasonLine,
+  type StoredReason,
+} from '../../class/meetings/discussion/reason.ts';
+import type { DashboardDiscussion, StudentDiscussion } from '../../class/meetings/discussion/discussion-views.ts';
 import {
   discussionWithReasons,
   isReasonKept,
@@ -10,7 +15,7 @@ import {
   listReasons,
   optionOf,
   shownReasons,
-} from '../../class/questions/reasons.ts';
+} from '../../class/meetings/discussion/reason-views.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { reasonsStream } from '../base/stream-names.ts';
@@ -18,9 +23,9 @@ import { takeTokens, type TokenBucket } from '../base/token-bucket.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
-import { isStudent } from '../../class/state/students.ts';
-import { grouped } from '../../class/collections.ts';
-import type { NameOf } from '../../class/students/records.ts';
+import { isStudent } from '../../class/people/students.ts';
+import { grouped } from '../../class/base/collections.ts';
+import type { NameOf } from '../../class/people/records/records.ts';
 import type { PastVote } from '../../wire/meeting-view.ts';
 
 /** How often a student may change their reasons. A class's writes are queued, so a flood would hold up the others. */

@@ -1,11 +1,11 @@
 /** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
-import { decideClassInternal } from '../../class/class.ts';
-import { meetingProtocol } from '../../class/protocol.ts';
-import { isAnswerSecret } from '../../class/state/discussion.ts';
-import type { Student } from '../../class/model/people.ts';
-import { decideNextNight, isOnCampaign, startsNights } from '../../class/steps/missions.ts';
-import { areGamesPaused } from '../../class/model/agenda.ts';
-import type { ClassState } from '../../class/model/class.ts';
+import { decideClassInternal } from '../../class/whole/class.ts';
+import { meetingProtocol } from '../../class/base/protocol.ts';
+import { isAnswerSecret } from '../../class/meetings/discussion/open-discussion.ts';
+import type { Student } from '../../class/base/people.ts';
+import { decideNextNight, isOnCampaign, startsNights } from '../../class/meetings/steps/nights.ts';
+import { areGamesPaused } from '../../class/meetings/agenda/agenda.ts';
+import type { ClassState } from '../../class/base/class.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import { isNight } from '../../engine/game/mode.ts';
 import type { Room } from '../room/room.ts';
@@ -13,14 +13,14 @@ import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
-import type { Attempt } from '../../class/model/homework.ts';
+import type { Attempt } from '../../class/homework/homework.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import type { Refused } from '../../wire/refusal.ts';
-import { isSizedToGroup, placesOf, settingsIn } from '../../class/state/seating.ts';
-import { outlineInPlay } from '../../class/state/games.ts';
+import { isSizedToGroup, placesOf, settingsIn } from '../../class/meetings/rooms/seating.ts';
+import { outlineInPlay } from '../../class/meetings/rooms/games.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
-import { gameKindIn, currentTraits } from '../../class/model/step-traits.ts';
+import { gameKindIn, currentTraits } from '../../class/meetings/agenda/step-traits.ts';
 import { ClassBattles } from './class-battles.ts';
 
 /** A value that matches no token's hash. */

@@ -1,10 +1,15 @@
 /** Loads what it takes to say where students stand: the week's finished games, marked, and its work from the shelves. */
-import { countedWeek, standingsOfStudent, tellingWork, type WeekInView } from '../../class/marks/meeting-standings.ts';
-import { scopesOfWeek, weekOf } from '../../class/marks/weeks.ts';
-import type { Scope } from '../../class/model/evidence.ts';
-import { sessionsIn } from '../../class/state/games.ts';
-import { storedScopes } from '../../class/state/sittings.ts';
-import type { StudentRecord } from '../../class/students/records.ts';
+import {
+  countedWeek,
+  standingsOfStudent,
+  tellingWork,
+  type WeekInView,
+} from '../../class/marks/standings/meeting-standings.ts';
+import { scopesOfWeek, weekOf } from '../../class/marks/standings/weeks.ts';
+import type { Scope } from '../../class/evidence/evidence.ts';
+import { sessionsIn } from '../../class/meetings/rooms/games.ts';
+import { storedScopes } from '../../class/meetings/sittings.ts';
+import type { StudentRecord } from '../../class/people/records/records.ts';
 import { evidenceViews, type StudentWorkView } from '../../wire/marks-view.ts';
 import type { Classroom } from './classroom.ts';
 

@@ -1,54 +1,60 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
-import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
-import { correctionsIn } from '../../class/state/answer-keys.ts';
-import { workIn } from '../../class/model/evidence.ts';
-import { highlightedMoment } from '../../class/state/discussion.ts';
-import { dashboardDiscussion, studentDiscussion } from '../../class/questions/discussion-views.ts';
-import type { Student } from '../../class/model/people.ts';
-import { ticketStatusOf } from '../../class/marks/diagnosis.ts';
+import { meetingProtocol, type ClassProtocols } from '../../class/base/protocol.ts';
+import { correctionsIn } from '../../class/marks/keys/answer-keys.ts';
+import { workIn } from '../../class/evidence/evidence.ts';
+import { highlightedMoment } from '../../class/meetings/discussion/open-discussion.ts';
+import { dashboardDiscussion, studentDiscussion } from '../../class/meetings/discussion/discussion-views.ts';
+import type { Student } from '../../class/base/people.ts';
+import { ticketStatusOf } from '../../class/marks/standings/help-list.ts';
 import { battlesResult, classScoreOf } from '../../class/marks/battles-result.ts';
 import { countableActivities } from '../../class/marks/activities.ts';
 import { studentMarksIn } from '../../class/marks/scope-marks.ts';
-import { isTicketSealed, sealedMarks, sealedMeetings } from '../../class/marks/sealed-tickets.ts';
+import { isTicketSealed, sealedMarks, sealedMeetings } from '../../class/marks/keys/sealed-tickets.ts';
 import { termStamp } from '../../class/marks/term-stamp.ts';
-import { scopeOfGame, hasSittingBegun, outlineInPlay } from '../../class/state/games.ts';
-import { grouped, memo } from '../../class/collections.ts';
-import { gamesOf } from '../../class/parts/agenda.ts';
-import { gamesAt, PINNED_SCREENS, type StepView, type AgendaView, type ShownAgenda } from '../../class/model/agenda.ts';
-import { rulesOf, countingAt } from '../../class/steps/table.ts';
-import { placesOf } from '../../class/state/seating.ts';
-import type { ClassState } from '../../class/model/class.ts';
+import { scopeOfGame, hasSittingBegun, outlineInPlay } from '../../class/meetings/rooms/games.ts';
+import { grouped, memo } from '../../class/base/collections.ts';
+import { gamesOf } from '../../class/meetings/agenda/agenda-part.ts';
+import {
+  gamesAt,
+  PINNED_SCREENS,
+  type StepView,
+  type AgendaView,
+  type ShownAgenda,
+} from '../../class/meetings/agenda/agenda.ts';
+import { rulesOf, countingAt } from '../../class/meetings/steps/table.ts';
+import { placesOf } from '../../class/meetings/rooms/seating.ts';
+import type { ClassState } from '../../class/base/class.ts';
 import type { DashboardView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
-import { deletionRequests } from '../../class/state/students.ts';
-import { isDamaged, nameIn, partIn, recordsIn, type StudentRecord } from '../../class/students/records.ts';
-import { quizAtStep, quizView, sealedQuiz, ticketView } from '../../class/questions/quiz.ts';
-import { ownWarmUp, warmUpView } from '../../class/steps/warm-up.ts';
+import { deletionRequests } from '../../class/people/students.ts';
+import { isDamaged, nameIn, partIn, recordsIn, type StudentRecord } from '../../class/people/records/records.ts';
+import { quizAtStep, quizView, sealedQuiz, ticketView } from '../../class/evidence/quiz.ts';
+import { ownWarmUp, warmUpView } from '../../class/meetings/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassReasons } from './class-reasons.ts';
 import type { ClassPresence } from './class-presence.ts';
 import { protocolField } from '../../engine/game/protocol-id.ts';
-import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../../class/state/sittings.ts';
-import { meetingSummaries } from '../../class/state/meeting-list.ts';
-import { currentTraits, isOnlyPlay, traitsOf } from '../../class/model/step-traits.ts';
+import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../../class/meetings/sittings.ts';
+import { meetingSummaries } from '../../class/meetings/meeting-list.ts';
+import { currentTraits, isOnlyPlay, traitsOf } from '../../class/meetings/agenda/step-traits.ts';
 import {
   currentWeek,
   revisitedConcepts,
   sealedScopes,
   standingsOfStudent,
-} from '../../class/marks/meeting-standings.ts';
-import { conceptsNeedingWork } from '../../class/marks/standing.ts';
-import { pollView } from '../../class/model/polls.ts';
-import { sheetsSummary } from '../../class/parts/sheets.ts';
-import { flaggedCells } from '../../class/marks/conflicts.ts';
+} from '../../class/marks/standings/meeting-standings.ts';
+import { conceptsNeedingWork } from '../../class/evidence/standing.ts';
+import { pollView } from '../../class/meetings/polls/polls.ts';
+import { sheetsSummary } from '../../class/marks/progress-sheets-part.ts';
+import { flaggedCells } from '../../class/marks/whose-work/conflicts.ts';
 import {
   ticketHolderFor,
   ticketHolderIn,
   ticketHolders,
   withCountedVotes,
   withCurrentWork,
-} from '../../class/marks/meeting-work.ts';
-import { isLockedOut, isOverridden, type Device } from '../../class/students/devices.ts';
+} from '../../class/marks/whose-work/meeting-work.ts';
+import { isLockedOut, isOverridden, type Device } from '../../class/people/devices/devices.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { helpFields } from './help-fields.ts';
 

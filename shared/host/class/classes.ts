@@ -1,11 +1,11 @@
 /** The registry of a host's classes. It creates classes and loads them from the store. */
-import { firstStepRefusal } from '../../class/steps/table.ts';
+import { firstStepRefusal } from '../../class/meetings/steps/table.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
 import { defaultSettings } from '../../engine/room/settings.ts';
 import { classStream } from '../base/stream-names.ts';
-import type { InternalClassCommand } from '../../class/model/class.ts';
-import type { ClassSettings } from '../../class/parts/rooms.ts';
-import { presetAgendas, type StoredStep } from '../../class/model/agenda.ts';
+import type { InternalClassCommand } from '../../class/base/class.ts';
+import type { ClassSettings } from '../../class/meetings/rooms/rooms-part.ts';
+import { presetAgendas, type StoredStep } from '../../class/meetings/agenda/agenda.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { Registry } from '../base/registry.ts';
@@ -19,7 +19,7 @@ import { NO_LOG, readClass } from './snapshots.ts';
 import { hasSeats, selectableProtocols } from '../../engine/game/outline.ts';
 import type { RoomAccess } from '../room/room-view.ts';
 import { removeClass, streamsUsedBy } from './class-removal.ts';
-import { scopesOf } from '../../class/shelves.ts';
+import { scopesOf } from '../../class/marks/shelves.ts';
 import type { OnCommit } from '../base/stream-writer.ts';
 import { NewerStream } from '../base/log-version.ts';
 import { DamagedStream } from '../base/store.ts';

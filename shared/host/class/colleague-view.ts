@@ -1,8 +1,8 @@
 /** Narrows the owner's view of a class to what a colleague may see. */
-import { hasRole, type Teacher } from '../../class/model/team.ts';
-import { currentWarmUp } from '../../class/steps/warm-up.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import { recordsIn } from '../../class/students/records.ts';
+import { hasRole, type Teacher } from '../../class/people/team.ts';
+import { currentWarmUp } from '../../class/meetings/steps/warm-up.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { recordsIn } from '../../class/people/records/records.ts';
 import type { DashboardView } from '../../wire/class-view.ts';
 import type { ClassNames } from './class-names.ts';
 import type { Team } from './team.ts';

@@ -1,4 +1,4 @@
-import type { ClassProtocols } from '../../class/protocol.ts';
+import type { ClassProtocols } from '../../class/base/protocol.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Rooms } from '../room/rooms.ts';
 import type { GroupCommit } from '../base/group-commit.ts';

@@ -1,13 +1,13 @@
 /** Carries out what the teaching team decides about a student's devices and tries. Each decision goes into the history of the marks. */
-import { conflictsOf } from '../../class/marks/conflicts.ts';
-import type { ColumnId } from '../../class/model/marks.ts';
-import type { Authorship } from '../../class/model/team.ts';
-import { withdrawStudent } from '../../class/seats.ts';
-import { isStudent } from '../../class/state/students.ts';
-import { pairedWith, studentAmong, withApproval, type Enrolled } from '../../class/students/devices.ts';
-import { joinedNow } from '../../class/students/joining.ts';
-import { EVERY_COLUMN, type MarkChange } from '../../class/students/mark-history.ts';
-import { withDevicesReturned, withOriginNoted, withWorkMoved } from '../../class/students/merges.ts';
+import { conflictsOf } from '../../class/marks/whose-work/conflicts.ts';
+import type { ColumnId } from '../../class/evidence/mark-pair.ts';
+import type { Authorship } from '../../class/people/team.ts';
+import { withdrawStudent } from '../../class/meetings/rooms/seats.ts';
+import { isStudent } from '../../class/people/students.ts';
+import { pairedWith, studentAmong, withApproval, type Enrolled } from '../../class/people/devices/devices.ts';
+import { joinedNow } from '../../class/marks/joining.ts';
+import { EVERY_COLUMN, type MarkChange } from '../../class/people/records/mark-history.ts';
+import { withDevicesReturned, withOriginNoted, withWorkMoved } from '../../class/people/records/merges.ts';
 import {
   nameIn,
   partIn,
@@ -19,7 +19,7 @@ import {
   type DeviceCommand,
   type Register,
   type StudentRecord,
-} from '../../class/students/records.ts';
+} from '../../class/people/records/records.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
@@ -27,7 +27,7 @@ import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import type { TermTracker } from './term-keeper.ts';
-import { settlementOf } from '../../class/marks/tries.ts';
+import { settlementOf } from '../../class/marks/whose-work/counted-try.ts';
 
 interface ClassParts {
   readonly log: ClassLog;

@@ -1,11 +1,16 @@
 /** Draws up the shortlist of a discussion, from the current meeting's games or a debrief's moments. */
-import { isPlayed, type PlayedProtocol, meetingProtocol } from '../../class/protocol.ts';
-import { discussionsOfMeeting, discussionsOfStep, highlightedMoment, momentId } from '../../class/state/discussion.ts';
-import type { SubjectToOpen, Subject } from '../../class/model/discussion.ts';
+import { isPlayed, type PlayedProtocol, meetingProtocol } from '../../class/base/protocol.ts';
+import {
+  discussionsOfMeeting,
+  discussionsOfStep,
+  highlightedMoment,
+  momentId,
+} from '../../class/meetings/discussion/open-discussion.ts';
+import type { SubjectToOpen, Subject } from '../../class/meetings/discussion/discussion.ts';
 import { battlesResult } from '../../class/marks/battles-result.ts';
-import type { GameMoment } from '../../class/model/agenda.ts';
-import { debriefMoments, momentsToCome, sittingOfGame } from '../../class/state/debrief.ts';
-import { candidateMomentsIn, type CandidateMoment } from '../../class/questions/candidate-moments.ts';
+import type { GameMoment } from '../../class/meetings/agenda/agenda.ts';
+import { debriefMoments, momentsToCome, sittingOfGame } from '../../class/meetings/discussion/debrief.ts';
+import { candidateMomentsIn, type CandidateMoment } from '../../class/meetings/discussion/candidate-moments.ts';
 import {
   filmAround,
   FEWEST_MOMENTS,
@@ -14,12 +19,12 @@ import {
   subjectOfMove,
   type MomentQuestion,
   type RankedSubject,
-} from '../../class/questions/instructive-moments.ts';
-import { conceptsToCome, questionAgainst, refutedBefore } from '../../class/questions/follow-up.ts';
-import { sessionsIn } from '../../class/state/games.ts';
-import { memo } from '../../class/collections.ts';
-import { highlightedIn, type ShortlistEntry } from '../../class/questions/discussion-views.ts';
-import type { ClassState } from '../../class/model/class.ts';
+} from '../../class/meetings/discussion/instructive-moments.ts';
+import { conceptsToCome, questionAgainst, refutedBefore } from '../../class/meetings/discussion/follow-up.ts';
+import { sessionsIn } from '../../class/meetings/rooms/games.ts';
+import { memo } from '../../class/base/collections.ts';
+import { highlightedIn, type ShortlistEntry } from '../../class/meetings/discussion/discussion-views.ts';
+import type { ClassState } from '../../class/base/class.ts';
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import type { Failure } from '../../engine/replay/diagnosis.ts';
 import { sightsIn } from '../../engine/room/state.ts';
@@ -35,7 +40,7 @@ import {
   type ReadingGames,
 } from './finished-games.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
-import type { Register } from '../../class/students/records.ts';
+import type { Register } from '../../class/people/records/records.ts';
 
 type Deps = ReadingGames & { readonly archive: Pick<ClassArchive, 'recall'>; readonly register: Register };
 

@@ -1,9 +1,9 @@
 /** Keeps outages and wrong clocks from counting against a class: its steps stand still, and its deadlines move. */
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import { canMoveDeadlines, movedBy, type ClockGap } from '../../class/model/clock-gaps.ts';
-import type { ColumnId } from '../../class/model/marks.ts';
-import { withRecords, type Register, type StoredRecord } from '../../class/students/records.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { canMoveDeadlines, movedBy, type ClockGap } from '../../class/base/clock-gaps.ts';
+import type { ColumnId } from '../../class/evidence/mark-pair.ts';
+import { withRecords, type Register, type StoredRecord } from '../../class/people/records/records.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';

@@ -2,15 +2,15 @@
  * Carries out the changes to students' records that also concern the log or the rooms. The log is always
  * written first, so a crash in between never leaves access that the instructor has withdrawn.
  */
-import { peopleIn } from '../../class/state/assignments.ts';
-import type { InternalClassCommand } from '../../class/model/class.ts';
-import { type Joined, type RecordId, type Student } from '../../class/model/people.ts';
-import { withoutWaitingFor } from '../../class/students/accounts.ts';
-import { changesTo, conflictsOf, type CellEdit } from '../../class/students/adjustments.ts';
-import { digestOf } from '../../class/agenda-edits.ts';
-import { rosterEffect } from '../../class/students/roster-effect.ts';
-import { isIdentifierOf, withCorrections, withRoster } from '../../class/students/identify.ts';
-import { isStudent, studentByToken } from '../../class/state/students.ts';
+import { peopleIn } from '../../class/homework/assignments.ts';
+import type { InternalClassCommand } from '../../class/base/class.ts';
+import { type Joined, type RecordId, type Student } from '../../class/base/people.ts';
+import { withoutWaitingFor } from '../../class/people/records/accounts.ts';
+import { changesTo, conflictsOf, type CellEdit } from '../../class/people/records/adjustments.ts';
+import { digestOf } from '../../class/meetings/agenda/concurrent-edits.ts';
+import { rosterEffect } from '../../class/people/roster/roster-effect.ts';
+import { isIdentifierOf, withCorrections, withRoster } from '../../class/people/roster/identify.ts';
+import { isStudent, studentByToken } from '../../class/people/students.ts';
 import {
   adjustCells,
   partIn,
@@ -24,30 +24,30 @@ import {
   type RecordCommand,
   type Register,
   type StudentRecord,
-} from '../../class/students/records.ts';
-import { UNLISTED, type RosterUpload, type StudentKey } from '../../class/students/roster.ts';
-import { isRegisterFull } from '../../class/students/stored-records.ts';
+} from '../../class/people/records/records.ts';
+import { UNLISTED, type RosterUpload, type StudentKey } from '../../class/people/roster/roster.ts';
+import { isRegisterFull } from '../../class/people/records/stored-records.ts';
 import { MAX_NAMES, sameName, withoutNumber } from '../../engine/room/names.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
-import { hasLegacyGrades } from '../../class/state/games.ts';
+import { hasLegacyGrades } from '../../class/meetings/rooms/games.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
-import type { Authorship } from '../../class/model/team.ts';
+import type { Authorship } from '../../class/people/team.ts';
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
-import { EVERY_COLUMN } from '../../class/students/mark-history.ts';
-import { isConfirmed, linksIn, REVOKED, withoutDevices, type Enrolled } from '../../class/students/devices.ts';
-import { excusesFor } from '../../class/marks/counted-work.ts';
-import { joinedNow } from '../../class/students/joining.ts';
+import { EVERY_COLUMN } from '../../class/people/records/mark-history.ts';
+import { isConfirmed, linksIn, REVOKED, withoutDevices, type Enrolled } from '../../class/people/devices/devices.ts';
+import { excusesFor } from '../../class/marks/whose-work/counted-work.ts';
+import { joinedNow } from '../../class/marks/joining.ts';
 import {
   mergeRecordInto,
   mergeRecords,
   separatePseudonym,
   unmergeRecord,
   withWorkMoved,
-} from '../../class/students/merges.ts';
+} from '../../class/people/records/merges.ts';
 
 type Edit = (register: Register) => Register;
 

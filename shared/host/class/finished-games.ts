@@ -1,9 +1,9 @@
 /** Reads a class's finished games with their verdicts and players, for discussions and recaps. */
-import type { ClassState } from '../../class/model/class.ts';
-import { workIn } from '../../class/model/evidence.ts';
-import { markingProtocolOf, playedIn, type PlayedProtocol } from '../../class/protocol.ts';
-import type { FinishedGame } from '../../class/questions/candidate-moments.ts';
-import { findClassGame } from '../../class/state/games.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { workIn } from '../../class/evidence/evidence.ts';
+import { markingProtocolOf, playedIn, type PlayedProtocol } from '../../class/base/protocol.ts';
+import type { FinishedGame } from '../../class/meetings/discussion/candidate-moments.ts';
+import { findClassGame } from '../../class/meetings/rooms/games.ts';
 import type { GameEvent } from '../../engine/game/events.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';

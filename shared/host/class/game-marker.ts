@@ -1,6 +1,6 @@
 /** Marks the finished games of a class. The evidence goes into the class's log, so that it outlives the records. */
-import { activityByStudent, lastMinutePlayers, type GameActivity } from '../../class/marks/activity-by-person.ts';
-import { SHORTEST_ACTIVITY_MS } from '../../class/state/counting.ts';
+import { activityByStudent, lastMinutePlayers, type GameActivity } from '../../class/marks/games/activity-by-person.ts';
+import { SHORTEST_ACTIVITY_MS } from '../../class/meetings/participation/counting.ts';
 import {
   hasEvidence,
   workIn,
@@ -9,18 +9,18 @@ import {
   type EvidenceEvent,
   type ActivityMiss,
   type Scope,
-} from '../../class/model/evidence.ts';
-import type { CommandOf } from '../../class/model/class.ts';
-import type { Student } from '../../class/model/people.ts';
-import { evidenceInGame, evidenceInMeeting, type GameParticipation } from '../../class/marks/game-evidence.ts';
-import { isPlayed, playedIn } from '../../class/protocol.ts';
-import { isGradedByTicket, timeSince } from '../../class/state/sittings.ts';
+} from '../../class/evidence/evidence.ts';
+import type { CommandOf } from '../../class/base/class.ts';
+import type { Student } from '../../class/base/people.ts';
+import { evidenceInGame, evidenceInMeeting, type GameParticipation } from '../../class/marks/games/game-evidence.ts';
+import { isPlayed, playedIn } from '../../class/base/protocol.ts';
+import { isGradedByTicket, timeSince } from '../../class/meetings/sittings.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import { isNight, modeOf } from '../../engine/game/mode.ts';
 import { readRecord } from '../../engine/judge/judge.ts';
-import type { ClassGameEntry } from '../../class/state/games.ts';
+import type { ClassGameEntry } from '../../class/meetings/rooms/games.ts';
 import { hasActed } from '../../learning/lessons/decisions.ts';
-import { lessonOf } from '../../class/state/assignments.ts';
+import { lessonOf } from '../../class/homework/assignments.ts';
 import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { sightsIn, type RoomState, type SeatOrRed } from '../../engine/room/state.ts';
@@ -28,7 +28,7 @@ import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
-import { playersWhoStalled } from '../../class/marks/undone-moves.ts';
+import { playersWhoStalled } from '../../class/marks/games/undone-moves.ts';
 
 const READ_AT_ONCE = 4;
 /** Games are held in memory until they are marked, which happens early once they have this many events. */

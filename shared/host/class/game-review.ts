@@ -1,8 +1,8 @@
 /** What the teaching team sees in a replay, beyond the game's record. */
-import { blockedMoves } from '../../class/marks/blocked-moves.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import type { ClassGameEntry } from '../../class/state/games.ts';
-import { isPlayed } from '../../class/protocol.ts';
+import { blockedMoves } from '../../class/marks/games/blocked-moves.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import type { ClassGameEntry } from '../../class/meetings/rooms/games.ts';
+import { isPlayed } from '../../class/base/protocol.ts';
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
 import { readRecord } from '../../engine/judge/judge.ts';
 import type { Member } from '../../engine/room/events.ts';

@@ -1,14 +1,14 @@
 /** What the dashboard's help list needs to know about a student's finished work. */
-import { memo } from '../../class/collections.ts';
-import { struggleReportOf, type TicketStatus } from '../../class/marks/diagnosis.ts';
-import { pastOf, standingsOfStudent, type WeekInView } from '../../class/marks/meeting-standings.ts';
-import { currentWorkOf } from '../../class/marks/meeting-work.ts';
-import { attemptsSince, openMistakeIn } from '../../class/marks/open-mistake.ts';
-import { isMissed } from '../../class/marks/standing.ts';
-import { NO_WORK, workIn, type Work } from '../../class/model/evidence.ts';
-import type { Student } from '../../class/model/people.ts';
-import { currentTraits } from '../../class/model/step-traits.ts';
-import { partIn, type StudentRecord } from '../../class/students/records.ts';
+import { memo } from '../../class/base/collections.ts';
+import { struggleReportOf, type TicketStatus } from '../../class/marks/standings/help-list.ts';
+import { pastOf, standingsOfStudent, type WeekInView } from '../../class/marks/standings/meeting-standings.ts';
+import { currentWorkOf } from '../../class/marks/whose-work/meeting-work.ts';
+import { attemptsSince, openMistakeIn } from '../../class/meetings/open-mistake.ts';
+import { isMissed } from '../../class/evidence/standing.ts';
+import { NO_WORK, workIn, type Work } from '../../class/evidence/evidence.ts';
+import type { Student } from '../../class/base/people.ts';
+import { currentTraits } from '../../class/meetings/agenda/step-traits.ts';
+import { partIn, type StudentRecord } from '../../class/people/records/records.ts';
 import type { StudentOfClass } from '../../wire/class-view.ts';
 
 type HelpFields = Pick<StudentOfClass, 'struggle' | 'mistake' | 'dealtWith'>;

@@ -1,9 +1,9 @@
 /** Finds out who is beginning a homework, and gives them a pseudonym if they need one. */
 import { extensionOf } from '../../class/marks/homework-deadlines.ts';
-import type { CommandOf } from '../../class/model/class.ts';
-import { type Starter, type Worksheet, type WorkTerms } from '../../class/model/homework.ts';
-import type { Person } from '../../class/model/people.ts';
-import { isAssignedTo, starterOf, worksheetByToken } from '../../class/state/assignments.ts';
+import type { CommandOf } from '../../class/base/class.ts';
+import { type Starter, type Worksheet, type WorkTerms } from '../../class/homework/homework.ts';
+import type { Person } from '../../class/base/people.ts';
+import { isAssignedTo, starterOf, worksheetByToken } from '../../class/homework/assignments.ts';
 import {
   deviceIn,
   isAdmissible,
@@ -13,16 +13,10 @@ import {
   trustIn,
   trustOf,
   type Device,
-} from '../../class/students/devices.ts';
-import {
-  nextPerson,
-  orphanedWork,
-  personFor,
-  personToContinue,
-  type Doing,
-} from '../../class/marks/homework-persons.ts';
-import type { Introduction, Newcomer } from '../../class/students/newcomers.ts';
-import { partIn, type StoredRecord, type StudentRecord } from '../../class/students/records.ts';
+} from '../../class/people/devices/devices.ts';
+import { nextPerson, orphanedWork, personFor, personToContinue, type Doing } from '../../class/homework/persons.ts';
+import type { Introduction, Newcomer } from '../../class/people/devices/newcomers.ts';
+import { partIn, type StoredRecord, type StudentRecord } from '../../class/people/records/records.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import type { Admission, PlacedName } from './admission.ts';
 import type { ClassLog } from './class-log.ts';

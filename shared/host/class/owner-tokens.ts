@@ -1,6 +1,6 @@
 /** Adds and ends the tokens of a class's owner. Every token and passphrase here is a hash. */
-import { OWNER } from '../../class/model/team.ts';
-import { teacherByToken } from '../../class/state/students.ts';
+import { OWNER } from '../../class/people/team.ts';
+import { teacherByToken } from '../../class/people/students.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Store } from '../base/store.ts';
 import type { ClassLog } from './class-log.ts';

@@ -2,7 +2,7 @@
  * Writes a value that contains maps and sets as lines of JSON, and reads it back. Each large map has a line of its own,
  * which is parsed only when the map is first used. Most of a term's past is never used before the class is closed again.
  */
-import { isMap, lazyMap } from '../../class/collections.ts';
+import { isMap, lazyMap } from '../../class/base/collections.ts';
 
 /** A map with fewer characters than this stays within its parent's line. */
 const LEAST_LINE = 1024;

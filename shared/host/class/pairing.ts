@@ -2,8 +2,8 @@
  * A student adds a device by entering a code that another of theirs shows. Guesses are limited for each code rather than for each
  * address, because a whole class may pair from one address at once, with its share of typos.
  */
-import { PAIRING_MS, type PinOffer } from '../../class/parts/pins.ts';
-import { withPairing } from '../../class/students/pairing.ts';
+import { PAIRING_MS, type PinOffer } from '../../class/people/pins-part.ts';
+import { withPairing } from '../../class/people/devices/pairing.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { takeTokens, type TokenBucket } from '../base/token-bucket.ts';
 import type { ClassLog } from './class-log.ts';
@@ -11,7 +11,7 @@ import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
 import type { DeviceCommands } from './device-commands.ts';
 import type { Enrolment } from './enrolment.ts';
-import { tokensIn } from '../../class/students/devices.ts';
+import { tokensIn } from '../../class/people/devices/devices.ts';
 
 /** Wrong tries under a student's name that cancel their code. */
 const MAX_MISSES = 5;

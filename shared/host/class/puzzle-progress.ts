@@ -2,12 +2,12 @@
  * Where each student stands in the open puzzle. Reports are held only in memory and are in no view, so a move writes
  * nothing, pushes no frame and can't affect a mark. Phones repeat their reports, which restores them after a restart.
  */
-import { workIn } from '../../class/model/evidence.ts';
-import type { Student } from '../../class/model/people.ts';
-import type { AttemptChanges, PuzzleAttempt, PuzzleReport } from '../../class/model/puzzle-attempts.ts';
-import { currentWarmUp, openPuzzle, warmUpActivity } from '../../class/steps/warm-up.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import { meetingProtocol } from '../../class/protocol.ts';
+import { workIn } from '../../class/evidence/evidence.ts';
+import type { Student } from '../../class/base/people.ts';
+import type { AttemptChanges, PuzzleAttempt, PuzzleReport } from '../../class/meetings/steps/puzzle-attempts.ts';
+import { currentWarmUp, openPuzzle, warmUpActivity } from '../../class/meetings/steps/warm-up.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { meetingProtocol } from '../../class/base/protocol.ts';
 import { isAttempt } from '../../learning/puzzles/puzzles.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import type { ClassDeps } from './deps.ts';

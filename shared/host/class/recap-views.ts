@@ -1,14 +1,14 @@
 /** Builds the recap that one member of the teaching team may see. */
-import type { ClassState } from '../../class/model/class.ts';
-import { workIn } from '../../class/model/evidence.ts';
-import { recordsIn, nameIn } from '../../class/students/records.ts';
-import type { RecordId, Student } from '../../class/model/people.ts';
-import type { Teacher } from '../../class/model/team.ts';
-import { chronicleOf } from '../../class/parts/chronicle.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { workIn } from '../../class/evidence/evidence.ts';
+import { recordsIn, nameIn } from '../../class/people/records/records.ts';
+import type { RecordId, Student } from '../../class/base/people.ts';
+import type { Teacher } from '../../class/people/team.ts';
+import { chronicleOf } from '../../class/recap/chronicle-part.ts';
 import type { GameDigest } from '../../class/recap/game-digest.ts';
 import { taughtSteps } from '../../class/recap/taught-steps.ts';
-import { scopeOfGame, sessionsIn } from '../../class/state/games.ts';
-import { sittingOf, sittingsOf } from '../../class/state/sittings.ts';
+import { scopeOfGame, sessionsIn } from '../../class/meetings/rooms/games.ts';
+import { sittingOf, sittingsOf } from '../../class/meetings/sittings.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { conceptOfRule, type Concept } from '../../learning/questions/concepts.ts';
 import type { RecapGame, RecapSitting, RecapView } from '../../wire/recap-view.ts';

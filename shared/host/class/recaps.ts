@@ -2,15 +2,15 @@
  * Gathers the recap of a sitting. Judging hundreds of games takes seconds, so their digests are stored when the sitting ends,
  * or else when its recap is first opened.
  */
-import { classNeeds } from '../../class/marks/class-needs.ts';
-import { standingsOf } from '../../class/marks/standing.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import { workIn } from '../../class/model/evidence.ts';
-import { isPlayed, playedIn } from '../../class/protocol.ts';
+import { classNeeds } from '../../class/marks/standings/class-needs.ts';
+import { standingsOf } from '../../class/evidence/standing.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { workIn } from '../../class/evidence/evidence.ts';
+import { isPlayed, playedIn } from '../../class/base/protocol.ts';
 import { digestOfGame, type GameDigest } from '../../class/recap/game-digest.ts';
 import { conceptsToShow, gamesToSearch, pickWorthShowing, type WorthShowing } from '../../class/recap/worth-showing.ts';
-import { sessionsIn } from '../../class/state/games.ts';
-import { protocolOfSitting } from '../../class/state/sittings.ts';
+import { sessionsIn } from '../../class/meetings/rooms/games.ts';
+import { protocolOfSitting } from '../../class/meetings/sittings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassLog } from './class-log.ts';

@@ -2,11 +2,11 @@
  * What an operator can do for an instructor who has lost their link. It works on the store alone, so that no game is
  * resumed. A server that shares the store notices the new lines, and makes everybody enter again.
  */
-import type { ClassEvent } from '../../class/model/class.ts';
-import { OWNER } from '../../class/model/team.ts';
-import { teacherByToken } from '../../class/state/students.ts';
-import { recordsIn } from '../../class/students/records.ts';
-import { registerFromRows } from '../../class/students/stored-records.ts';
+import type { ClassEvent } from '../../class/base/class.ts';
+import { OWNER } from '../../class/people/team.ts';
+import { teacherByToken } from '../../class/people/students.ts';
+import { recordsIn } from '../../class/people/records/records.ts';
+import { registerFromRows } from '../../class/people/records/stored-records.ts';
 import type { RoomEvent } from '../../engine/room/events.ts';
 import { evolveRoom, NO_ROOM } from '../../engine/room/evolve.ts';
 import type { RoomState } from '../../engine/room/state.ts';

@@ -1,10 +1,10 @@
 /** The grades that an earlier release gave for a class's first meeting and its homework. The gradebook keeps them. */
-import type { Grade, LegacyGrades } from '../../class/model/marks.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import { assignmentIn, attemptsAt, questionCount } from '../../class/state/assignments.ts';
+import type { Grade, LegacyGrades } from '../../class/evidence/mark-pair.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { assignmentIn, attemptsAt, questionCount } from '../../class/homework/assignments.ts';
 import { activityByGame } from './student-activity.ts';
 import { isBetter, type LessonResult } from '../../learning/lessons/result.ts';
-import { pollView } from '../../class/model/polls.ts';
+import { pollView } from '../../class/meetings/polls/polls.ts';
 import { assignmentGrade, classGrade } from '../../class/marks/single-grade.ts';
 import type { ActivityDeps } from './deps.ts';
 

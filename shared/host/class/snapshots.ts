@@ -2,12 +2,12 @@
  * Reads a class from its snapshot and the lines that follow it. The log remains the only truth. Snapshots and shelves are
  * caches, so whatever is missing, damaged or of another version is computed from the log again (ADR 33).
  */
-import { peopleIn } from '../../class/state/assignments.ts';
-import type { Person } from '../../class/model/people.ts';
-import { scopeKey, type Scope } from '../../class/model/evidence.ts';
-import type { ArchiveShelf } from '../../class/shelves.ts';
-import { evolveClass, NO_CLASS } from '../../class/class.ts';
-import type { ClassEvent, ClassState } from '../../class/model/class.ts';
+import { peopleIn } from '../../class/homework/assignments.ts';
+import type { Person } from '../../class/base/people.ts';
+import { scopeKey, type Scope } from '../../class/evidence/evidence.ts';
+import type { ArchiveShelf } from '../../class/marks/shelves.ts';
+import { evolveClass, NO_CLASS } from '../../class/whole/class.ts';
+import type { ClassEvent, ClassState } from '../../class/base/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { AssignmentView } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';

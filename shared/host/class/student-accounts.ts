@@ -8,9 +8,9 @@ import {
   withNewRecord,
   withoutWaiting,
   withWaiting,
-} from '../../class/students/accounts.ts';
-import type { CampusUser, RecordId } from '../../class/model/people.ts';
-import { recordOf, recordWithLink, withRecords, type Register } from '../../class/students/records.ts';
+} from '../../class/people/records/accounts.ts';
+import type { CampusUser, RecordId } from '../../class/base/people.ts';
+import { recordOf, recordWithLink, withRecords, type Register } from '../../class/people/records/records.ts';
 import { MAX_NAMES, tidyName } from '../../engine/room/names.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Requests } from '../../wire/schemas.ts';

@@ -1,6 +1,6 @@
-import { activityByStudent, type StudentActivity } from '../../class/marks/activity-by-person.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import type { ClassGameEntry } from '../../class/state/games.ts';
+import { activityByStudent, type StudentActivity } from '../../class/marks/games/activity-by-person.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import type { ClassGameEntry } from '../../class/meetings/rooms/games.ts';
 import { sightsIn } from '../../engine/room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ActivityDeps } from './deps.ts';

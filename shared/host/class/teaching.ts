@@ -1,20 +1,20 @@
 /** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
-import type { PreparedCommand } from '../../class/instruction.ts';
-import { gameStepId } from '../../class/parts/agenda.ts';
-import type { DecisionContext } from '../../class/model/decision.ts';
-import type { SubjectToOpen } from '../../class/model/discussion.ts';
-import type { ClassEvent, ClassState } from '../../class/model/class.ts';
-import { areGamesPaused, stepId, type GameMoment } from '../../class/model/agenda.ts';
-import { meetingProtocol } from '../../class/protocol.ts';
-import type { ShortlistEntry } from '../../class/questions/discussion-views.ts';
-import { isDiscussStep } from '../../class/state/discussion.ts';
-import { shownAgenda } from '../../class/state/shown-agenda.ts';
-import { sectionLookup } from '../../class/students/sections.ts';
+import type { PreparedCommand } from '../../class/whole/prepared-command.ts';
+import { gameStepId } from '../../class/meetings/agenda/agenda-part.ts';
+import type { DecisionContext } from '../../class/base/decision.ts';
+import type { SubjectToOpen } from '../../class/meetings/discussion/discussion.ts';
+import type { ClassEvent, ClassState } from '../../class/base/class.ts';
+import { areGamesPaused, stepId, type GameMoment } from '../../class/meetings/agenda/agenda.ts';
+import { meetingProtocol } from '../../class/base/protocol.ts';
+import type { ShortlistEntry } from '../../class/meetings/discussion/discussion-views.ts';
+import { isDiscussStep } from '../../class/meetings/discussion/open-discussion.ts';
+import { shownAgenda } from '../../class/meetings/agenda/shown-agenda.ts';
+import { sectionLookup } from '../../class/people/sections.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { OnCommit } from '../base/stream-writer.ts';
 import type { Room } from '../room/room.ts';
 import { payerOf, type ClassLog, type HostClassDecision } from './class-log.ts';
-import { withCountedVotes } from '../../class/marks/meeting-work.ts';
+import { withCountedVotes } from '../../class/marks/whose-work/meeting-work.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import { settingsFor, type ClassRooms } from './class-rooms.ts';
@@ -22,9 +22,9 @@ import type { ClassDeps } from './deps.ts';
 import { bestSubject, highlightedSubject, previewOf, shortlistOf } from './discussion-subject.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { TermTracker } from './term-keeper.ts';
-import type { SubjectSource } from '../../class/steps/step-rules.ts';
-import { pairedWith } from '../../class/students/devices.ts';
-import { partIn } from '../../class/students/records.ts';
+import type { SubjectSource } from '../../class/meetings/steps/step-rules.ts';
+import { pairedWith } from '../../class/people/devices/devices.ts';
+import { partIn } from '../../class/people/records/records.ts';
 
 /** The instructor's rate limit is higher, because they act for a whole class. */
 const PAYER = { who: 'instructor', times: 8 };

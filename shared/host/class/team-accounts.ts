@@ -2,9 +2,9 @@
  * Ties campus accounts to members of the teaching team (ADR 56). A tie is an extra token of that member, which the log
  * revokes with their link. The rows here only point to that token, so a row without its token has no effect.
  */
-import { OWNER, type Teacher, type TeacherId } from '../../class/model/team.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import { teacherByToken } from '../../class/state/students.ts';
+import { OWNER, type Teacher, type TeacherId } from '../../class/people/team.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { teacherByToken } from '../../class/people/students.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Store } from '../base/store.ts';

@@ -1,5 +1,5 @@
 /** The teaching team of a running class: whose token is whose, what each member sees, and the owner's changes to it. */
-import type { ClassState } from '../../class/model/class.ts';
+import type { ClassState } from '../../class/base/class.ts';
 import {
   hasRole,
   MAX_COLLEAGUES,
@@ -7,9 +7,9 @@ import {
   type Colleague,
   type Teacher,
   type TeacherId,
-} from '../../class/model/team.ts';
-import { findClassGame } from '../../class/state/games.ts';
-import { studentByToken, teacherByToken } from '../../class/state/students.ts';
+} from '../../class/people/team.ts';
+import { findClassGame } from '../../class/meetings/rooms/games.ts';
+import { studentByToken, teacherByToken } from '../../class/people/students.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 import { sameName, tidyName } from '../../engine/room/names.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
@@ -21,9 +21,9 @@ import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence, ClassViewer } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
-import { isMeetingOn, sittingOf, sittingsAttended } from '../../class/state/sittings.ts';
-import type { Sitting } from '../../class/model/sections.ts';
-import { debriefMoments } from '../../class/state/debrief.ts';
+import { isMeetingOn, sittingOf, sittingsAttended } from '../../class/meetings/sittings.ts';
+import type { Sitting } from '../../class/base/sections.ts';
+import { debriefMoments } from '../../class/meetings/discussion/debrief.ts';
 
 type TeamCommand = Requests['team']['command'];
 

@@ -1,10 +1,10 @@
 /** Carries a class from one meeting to the next: who is present, its last use, and the grades of an earlier release. */
 import type { EarlierGrades } from '../../class/marks/term-marks.ts';
-import { workIn } from '../../class/model/evidence.ts';
-import type { LegacyGrades } from '../../class/model/marks.ts';
-import type { Student } from '../../class/model/people.ts';
-import type { ClassState, CommandOf } from '../../class/model/class.ts';
-import { hasUnstoredGrades } from '../../class/state/games.ts';
+import { workIn } from '../../class/evidence/evidence.ts';
+import type { LegacyGrades } from '../../class/evidence/mark-pair.ts';
+import type { Student } from '../../class/base/people.ts';
+import type { ClassState, CommandOf } from '../../class/base/class.ts';
+import { hasUnstoredGrades } from '../../class/meetings/rooms/games.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
@@ -13,7 +13,7 @@ import type { ClassPresence } from './class-presence.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { ClassDeps } from './deps.ts';
 import { DAY_MS } from './retention-policy.ts';
-import { isGuest, sittingOf } from '../../class/state/sittings.ts';
+import { isGuest, sittingOf } from '../../class/meetings/sittings.ts';
 import { homeworkGrade, legacyGradesOf } from './single-grades.ts';
 
 export class TermTracker {

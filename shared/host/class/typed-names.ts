@@ -1,6 +1,6 @@
 /** The names that people have typed, by pseudonym. They are indexed, because every newcomer's is compared with all the others. */
-import { looseKeys, type TypedNames } from '../../class/students/identify.ts';
-import type { NameOf } from '../../class/students/records.ts';
+import { looseKeys, type TypedNames } from '../../class/people/roster/identify.ts';
+import type { NameOf } from '../../class/people/records/records.ts';
 import { withoutNumber } from '../../engine/room/names.ts';
 
 const keysOf = (name: string): readonly string[] => looseKeys(withoutNumber(name));

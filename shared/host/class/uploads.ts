@@ -1,8 +1,8 @@
 /** Carries out changes to the gradebook's uploaded columns. As with any edit of the records, the log is written first. */
-import { uploadColumnId, type ColumnId } from '../../class/model/marks.ts';
-import type { Authorship } from '../../class/model/team.ts';
-import { isRegisterFull } from '../../class/students/stored-records.ts';
-import { isStaleUpload, withoutColumn, withUpload, type UploadCommand } from '../../class/students/uploaded-marks.ts';
+import { uploadColumnId, type ColumnId } from '../../class/evidence/mark-pair.ts';
+import type { Authorship } from '../../class/people/team.ts';
+import { isRegisterFull } from '../../class/people/records/stored-records.ts';
+import { isStaleUpload, withoutColumn, withUpload, type UploadCommand } from '../../class/marks/uploaded-marks.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';

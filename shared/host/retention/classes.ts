@@ -1,7 +1,7 @@
 /** The review of a class. Its games are never due by themselves: they go with the class, or when its own period for them ends. */
-import type { ClassEvent, ClassState } from '../../class/model/class.ts';
-import { scopesOf } from '../../class/shelves.ts';
-import { hasUnstoredGrades } from '../../class/state/games.ts';
+import type { ClassEvent, ClassState } from '../../class/base/class.ts';
+import { scopesOf } from '../../class/marks/shelves.ts';
+import { hasUnstoredGrades } from '../../class/meetings/rooms/games.ts';
 import { classStream, rosterStream, sessionStream } from '../base/stream-names.ts';
 import { removeClass, streamsUsedBy } from '../class/class-removal.ts';
 import { classDays, DAY_MS, gameDays, withSchedule } from '../class/retention-policy.ts';

@@ -1,6 +1,6 @@
 /** What the reviews of classes and of rooms have in common. */
-import type { ClassState } from '../../class/model/class.ts';
-import type { LegacyGrades } from '../../class/model/marks.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import type { LegacyGrades } from '../../class/evidence/mark-pair.ts';
 import { latestTimeOf } from '../base/clock-history.ts';
 import type { Downtimes } from '../base/outages.ts';
 import type { ServerStore } from '../base/store.ts';

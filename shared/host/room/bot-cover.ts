@@ -1,5 +1,5 @@
 /** Has a bot take over from a player who holds up the game, and gives the seat back when that player returns. */
-import { SHORTEST_ACTIVITY_MS } from '../../class/state/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '../../class/meetings/participation/counting.ts';
 import { endsByItself, isBattle, modeOf } from '../../engine/game/mode.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import { BOT_TAKEOVER_MS } from '../../engine/room/battle.ts';

@@ -8,7 +8,7 @@ import type {
   StudentSimulator,
   TestedConcept,
   MoveInGame,
-} from '../../class/teaching-part.ts';
+} from '../../class/evidence/teaching.ts';
 import { isRain } from '../../engine/game/events.ts';
 import { acceptorsOf } from '../../engine/game/seats.ts';
 import { indexRecord } from '../../engine/replay/session-index.ts';

@@ -2,8 +2,8 @@ import { cleanup, fireEvent, render, screen, within } from '../support/render.ts
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { explanationWords, questionWords } from '#client/learning/questions/words.ts';
-import { withoutKey } from '#shared/class/model/questions.ts';
-import type { StudentDiscussion } from '#shared/class/questions/discussion-views.ts';
+import { withoutKey } from '#shared/class/base/questions.ts';
+import type { StudentDiscussion } from '#shared/class/meetings/discussion/discussion-views.ts';
 import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
 import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
 import { refused } from '#shared/wire/refusal.ts';

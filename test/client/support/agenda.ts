@@ -1,5 +1,5 @@
-import { AGENDAS, type AgendaView, type MeetingStep } from '#shared/class/model/agenda.ts';
-import { shownSteps } from '#shared/class/state/shown-agenda.ts';
+import { AGENDAS, type AgendaView, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
+import { shownSteps } from '#shared/class/meetings/agenda/shown-agenda.ts';
 
 export function agenda(
   rest: Partial<Omit<AgendaView, 'steps'>> = {},

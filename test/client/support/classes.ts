@@ -1,7 +1,7 @@
 /** Classes as the server shows them, as short as a test can say it. */
-import type { StudentDiscussion } from '#shared/class/questions/discussion-views.ts';
+import type { StudentDiscussion } from '#shared/class/meetings/discussion/discussion-views.ts';
 import type { Question } from '#shared/protocols/paxos/questions/question.ts';
-import { marksOf } from '#shared/class/marks/marks.ts';
+import { marksOf } from '#shared/class/evidence/work-marks.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { agenda } from './agenda.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';

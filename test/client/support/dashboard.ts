@@ -2,13 +2,13 @@
 import { agenda } from './agenda.ts';
 import { vi } from 'vitest';
 import type { ClassModel } from '#client/class/model/class-model.svelte.ts';
-import type { ClassCommand } from '#shared/class/model/class.ts';
-import type { SeatPlace, Student } from '#shared/class/model/people.ts';
+import type { ClassCommand } from '#shared/class/base/class.ts';
+import type { SeatPlace, Student } from '#shared/class/base/people.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
 import type { Refused } from '#shared/wire/refusal.ts';
 import { KEEPING } from './retention.ts';
-import { hasRole, OWNER } from '#shared/class/model/team.ts';
+import { hasRole, OWNER } from '#shared/class/people/team.ts';
 
 export const ROOM = 'R00M01';
 export const OTHER = 'R00M02';

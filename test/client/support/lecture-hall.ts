@@ -5,7 +5,7 @@ import { ClassModel } from '#client/class/model/class-model.svelte.ts';
 import { RoomModel } from '#client/game/model/room-model.svelte.ts';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
 import { withPatches } from '#client/platform/net/patched-socket.ts';
-import { playedIn } from '#shared/class/protocol.ts';
+import { playedIn } from '#shared/class/base/protocol.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { ClassPresence } from '#shared/host/class/class-presence.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';

@@ -1,5 +1,5 @@
 import type { RetentionDays } from '#shared/wire/class-view.ts';
-import { FOR_GOOD } from '#shared/class/state/games.ts';
+import { FOR_GOOD } from '#shared/class/meetings/rooms/games.ts';
 
 /** How long games are kept where nobody has said anything else. */
 export const KEEPING: RetentionDays = {

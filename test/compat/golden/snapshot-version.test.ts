@@ -2,9 +2,9 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { NO_CLASS } from '#shared/class/class.ts';
-import { scopesOf, workToArchive } from '#shared/class/shelves.ts';
-import { peopleIn } from '#shared/class/state/assignments.ts';
+import { NO_CLASS } from '#shared/class/whole/class.ts';
+import { scopesOf, workToArchive } from '#shared/class/marks/shelves.ts';
+import { peopleIn } from '#shared/class/homework/assignments.ts';
 import { assignmentViews } from '#shared/host/class/assignment-views.ts';
 import { SNAPSHOT_VERSION } from '#shared/host/class/snapshots.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';

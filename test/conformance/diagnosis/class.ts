@@ -1,6 +1,6 @@
 /** A class's timeline and its shortlist for discussion, in a game in which every person is a student. */
 import { isDeepStrictEqual as same } from 'node:util';
-import { candidateMomentsIn, type FinishedGame } from '#shared/class/questions/candidate-moments.ts';
+import { candidateMomentsIn, type FinishedGame } from '#shared/class/meetings/discussion/candidate-moments.ts';
 import { digestOfGame } from '#shared/class/recap/game-digest.ts';
 import type { Mistake } from '#shared/protocols/paxos/account/mistakes.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';

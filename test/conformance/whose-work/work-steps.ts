@@ -1,6 +1,6 @@
 /** The steps in which a student takes part in a meeting or does homework. */
 import { newToken } from '#server/system/random-ids.ts';
-import type { QuizView } from '#shared/class/questions/quiz.ts';
+import type { QuizView } from '#shared/class/evidence/quiz.ts';
 import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { modelMove } from '../../support/scene-table.ts';

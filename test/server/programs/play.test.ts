@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { playCommand } from '#server/commands/play.ts';
 import { LivePlay } from '#server/programs/live-play.ts';
 import { Program } from '#server/programs/program.ts';
-import { actRows } from '#shared/class/marks/acts-spreadsheet.ts';
+import { actRows } from '#shared/class/marks/games/acts-spreadsheet.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';

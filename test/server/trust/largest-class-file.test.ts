@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { LIMITS } from '#server/limits/limits.ts';
 import { writeClassFile } from '#shared/class/material/class-file.ts';
-import { MAX_ASSIGNMENTS, MAX_LESSONS } from '#shared/class/model/homework.ts';
-import { MAX_UPLOADS } from '#shared/class/model/marks.ts';
-import { MAX_MEETINGS } from '#shared/class/model/meetings.ts';
-import { AGENDA_LIMITS } from '#shared/class/model/agenda.ts';
-import { QUESTION_LIMITS } from '#shared/class/model/questions.ts';
-import { readPicture } from '#shared/class/pictures.ts';
+import { MAX_ASSIGNMENTS, MAX_LESSONS } from '#shared/class/homework/homework.ts';
+import { MAX_UPLOADS } from '#shared/class/evidence/mark-pair.ts';
+import { MAX_MEETINGS } from '#shared/class/meetings/meeting.ts';
+import { AGENDA_LIMITS } from '#shared/class/meetings/agenda/agenda.ts';
+import { QUESTION_LIMITS } from '#shared/class/base/questions.ts';
+import { readPicture } from '#shared/class/base/pictures.ts';
 import { PICTURE_LIMITS } from '#shared/files/picture.ts';
 import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { loadClass, saveClass } from '../../support/class-material.ts';

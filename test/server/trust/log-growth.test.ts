@@ -1,7 +1,7 @@
 /** Whatever somebody asks for, as fast as a socket can: what it adds to the logs is bounded. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { ClassCommand, StudentCommand } from '#shared/class/model/class.ts';
-import { STAGES } from '#shared/class/model/discussion.ts';
+import type { ClassCommand, StudentCommand } from '#shared/class/base/class.ts';
+import { STAGES } from '#shared/class/meetings/discussion/discussion.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { systemClock } from '#server/system/system-clock.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';

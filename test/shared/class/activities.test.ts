@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NO_CLASS } from '#shared/class/class.ts';
+import { NO_CLASS } from '#shared/class/whole/class.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { studentMarksView } from '#shared/wire/marks-view.ts';
 import { withEvent } from '../../support/class-state.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { actRows } from '#shared/class/marks/acts-spreadsheet.ts';
+import { actRows } from '#shared/class/marks/games/acts-spreadsheet.ts';
 import { readRecord, type SessionRecord } from '#shared/protocols/paxos/play/record.ts';
 import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import type { Violation } from '#shared/protocols/paxos/finding.ts';

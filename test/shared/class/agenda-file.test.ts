@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { writeAgendaFile, type AgendaFile } from '#shared/class/agenda-file.ts';
-import { readAgendaFile } from '#shared/class/read-agenda-file.ts';
-import { AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
+import { writeAgendaFile, type AgendaFile } from '#shared/class/material/agenda-file.ts';
+import { readAgendaFile } from '#shared/class/material/read-agenda-file.ts';
+import { AGENDAS, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';

@@ -1,12 +1,12 @@
 /** The agenda of a class: a step brings about what the instructor could do one by one. */
 import { describe, expect, test } from 'vitest';
-import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/model/class.ts';
-import type { DecisionContext } from '#shared/class/model/decision.ts';
-import { minutesOf, AGENDA_LIMITS, AGENDAS, SLIDES } from '#shared/class/model/agenda.ts';
+import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/base/class.ts';
+import type { DecisionContext } from '#shared/class/base/decision.ts';
+import { minutesOf, AGENDA_LIMITS, AGENDAS, SLIDES } from '#shared/class/meetings/agenda/agenda.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/class.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
 
 const OPENED = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS } as const;
 const HERE = [1, 2, 3].map((n): ClassEvent => ({ type: 'arrived', student: `s${n}`, token: `t${n}` }));

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { newRoomsFor } from '../../support/class-decisions.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/class.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
 
 const IDLE = { fresh: [], playing: new Set(), now: 1 };
 const STEPS = ['arrive', 'missions', 'discuss', 'missions'].map((kind) => ({ kind, minutes: null }));

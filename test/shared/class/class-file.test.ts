@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { readClassFile } from '#shared/class/material/class-file.ts';
-import { readAgendaFile } from '#shared/class/read-agenda-file.ts';
+import { readAgendaFile } from '#shared/class/material/read-agenda-file.ts';
 import { FILE_LIMITS, MEGABYTE } from '#shared/files/text-file.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { testPicture } from '../../support/pictures.ts';

@@ -1,12 +1,12 @@
 /** A `discuss` step that names a concept. */
 import { describe, expect, test } from 'vitest';
-import { digestOf } from '#shared/class/agenda-edits.ts';
-import { writeAgendaFile } from '#shared/class/agenda-file.ts';
-import { readAgendaFile } from '#shared/class/read-agenda-file.ts';
-import { decideClass, evolveClass, NO_CLASS } from '#shared/class/class.ts';
-import { isTeachable } from '#shared/class/protocol.ts';
-import { questionOnConcept } from '#shared/class/questions/concept-question.ts';
-import { currentDiscussion } from '#shared/class/state/discussion.ts';
+import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { writeAgendaFile } from '#shared/class/material/agenda-file.ts';
+import { readAgendaFile } from '#shared/class/material/read-agenda-file.ts';
+import { decideClass, evolveClass, NO_CLASS } from '#shared/class/whole/class.ts';
+import { isTeachable } from '#shared/class/base/protocol.ts';
+import { questionOnConcept } from '#shared/class/meetings/discussion/concept-question.ts';
+import { currentDiscussion } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { allConcepts, conceptOfMisconception, conceptsOf } from '#shared/learning/questions/concepts.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/model/class.ts';
-import type { ClassRefusal, DecisionContext, ClassDecision } from '#shared/class/model/decision.ts';
-import { MAX_LESSONS } from '#shared/class/model/homework.ts';
-import type { SeatPlace } from '#shared/class/model/people.ts';
+import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/base/class.ts';
+import type { ClassRefusal, DecisionContext, ClassDecision } from '#shared/class/base/decision.ts';
+import { MAX_LESSONS } from '#shared/class/homework/homework.ts';
+import type { SeatPlace } from '#shared/class/base/people.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
-import type { PollGuess, GroundTruth } from '#shared/class/model/polls.ts';
+import type { PollGuess, GroundTruth } from '#shared/class/meetings/polls/polls.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { decideClass, decideClassInternal, decideStudent, NO_CLASS } from '#shared/class/class.ts';
+import { decideClass, decideClassInternal, decideStudent, NO_CLASS } from '#shared/class/whole/class.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 

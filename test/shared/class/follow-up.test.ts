@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { questionAgainst, refutedBefore } from '#shared/class/questions/follow-up.ts';
-import { NO_CLASS } from '#shared/class/class.ts';
+import { questionAgainst, refutedBefore } from '#shared/class/meetings/discussion/follow-up.ts';
+import { NO_CLASS } from '#shared/class/whole/class.ts';
 import { outline } from '#shared/protocols/raft/outline.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 

@@ -1,7 +1,7 @@
 /** A warm-up is a puzzle that the class hasn't been set before. */
 import { expect, test } from 'vitest';
-import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/class.ts';
-import { openPuzzle } from '#shared/class/steps/warm-up.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
+import { openPuzzle } from '#shared/class/meetings/steps/warm-up.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';

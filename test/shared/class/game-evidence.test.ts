@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { evolvePortfolio } from '#shared/class/parts/marks.ts';
-import { workIn } from '#shared/class/model/evidence.ts';
-import { evidenceInGame } from '#shared/class/marks/game-evidence.ts';
-import { blockedMoves } from '#shared/class/marks/blocked-moves.ts';
-import { marksOf } from '#shared/class/marks/marks.ts';
+import { evolvePortfolio } from '#shared/class/evidence/portfolio-part.ts';
+import { workIn } from '#shared/class/evidence/evidence.ts';
+import { evidenceInGame } from '#shared/class/marks/games/game-evidence.ts';
+import { blockedMoves } from '#shared/class/marks/games/blocked-moves.ts';
+import { marksOf } from '#shared/class/evidence/work-marks.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
 import { examOf } from '#shared/learning/lessons/lesson.ts';

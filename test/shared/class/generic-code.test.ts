@@ -1,17 +1,17 @@
 /** A class's generic code asks a step for a trait or a rule, so that a new kind of step changes none of it. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { STEP_KINDS } from '#shared/class/steps/table.ts';
+import { STEP_KINDS } from '#shared/class/meetings/steps/table.ts';
 
-/** `model/agenda.ts` lists the kinds, and builds the prepared agendas from them. `model/step-traits.ts` has their traits. */
+/** `agenda.ts` lists the kinds, and builds the prepared agendas from them. `step-traits.ts` has their traits. */
 const GENERIC = globSync('shared/class/**/*.ts', {
-  exclude: ['shared/class/steps', 'shared/class/model/{agenda,step-traits}.ts'],
+  exclude: ['shared/class/meetings/steps', 'shared/class/meetings/agenda/{agenda,step-traits}.ts'],
 });
 
 const matching = (files, pattern) => files.filter((file) => pattern.test(readFileSync(file, 'utf8')));
 
 test('code that runs any meeting imports no particular kind of step', () => {
-  expect(GENERIC).toContain('shared/class/parts/agenda.ts');
+  expect(GENERIC).toContain('shared/class/meetings/agenda/agenda-part.ts');
   expect(matching(GENERIC, /\/steps\/(?!table|step-rules)/)).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 /** The expected grades were produced by each release's own code. Never change them. */
 import { expect, test } from 'vitest';
-import { legacyGrades } from '#shared/class/marks/guess-grades.ts';
-import type { GroundTruth, PollGuess } from '#shared/class/model/polls.ts';
+import { legacyGrades } from '#shared/class/meetings/polls/guess-grades.ts';
+import type { GroundTruth, PollGuess } from '#shared/class/meetings/polls/polls.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 
 const TRUTHS = {

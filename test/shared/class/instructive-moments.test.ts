@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Subject } from '#shared/class/model/discussion.ts';
-import { candidateMomentsIn, type FinishedGame } from '#shared/class/questions/candidate-moments.ts';
-import { filmAround, pickBestMoments, momentQuestions } from '#shared/class/questions/instructive-moments.ts';
+import type { Subject } from '#shared/class/meetings/discussion/discussion.ts';
+import { candidateMomentsIn, type FinishedGame } from '#shared/class/meetings/discussion/candidate-moments.ts';
+import { filmAround, pickBestMoments, momentQuestions } from '#shared/class/meetings/discussion/instructive-moments.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
@@ -16,7 +16,7 @@ import { questionBeforeMove } from '#shared/protocols/paxos/questions/from-game.
 import type { RuleId } from '#shared/protocols/paxos/rules.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
 import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
-import { momentId } from '#shared/class/state/discussion.ts';
+import { momentId } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { headerFor } from '../../support/play.ts';
 import { randomGame } from '../../support/random-game.ts';

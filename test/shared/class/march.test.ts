@@ -1,6 +1,6 @@
 /** How the march seats a class. */
 import { beforeEach, expect, test } from 'vitest';
-import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/class.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
 import { outline as march } from '#shared/protocols/paxos/march/outline.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';

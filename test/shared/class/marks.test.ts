@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { answerEvidence, workIn, type Evidence, type EvidenceEvent } from '#shared/class/model/evidence.ts';
-import { evolvePortfolio } from '#shared/class/parts/marks.ts';
-import { NO_CLASS } from '#shared/class/class.ts';
-import { marksOf } from '#shared/class/marks/marks.ts';
+import { answerEvidence, workIn, type Evidence, type EvidenceEvent } from '#shared/class/evidence/evidence.ts';
+import { evolvePortfolio } from '#shared/class/evidence/portfolio-part.ts';
+import { NO_CLASS } from '#shared/class/whole/class.ts';
+import { marksOf } from '#shared/class/evidence/work-marks.ts';
 import { CONCEPTS, type Concept } from '#shared/protocols/paxos/questions/concepts.ts';
 import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';

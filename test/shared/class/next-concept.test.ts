@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '#shared/class/model/evidence.ts';
-import { conceptsNeedingWork, standingsOf } from '#shared/class/marks/standing.ts';
-import { nextAdaptiveConcept } from '#shared/class/questions/blueprint.ts';
+import type { Evidence } from '#shared/class/evidence/evidence.ts';
+import { conceptsNeedingWork, standingsOf } from '#shared/class/evidence/standing.ts';
+import { nextAdaptiveConcept } from '#shared/class/evidence/blueprint.ts';
 import { CONCEPTS, type Concept } from '#shared/protocols/paxos/questions/concepts.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';

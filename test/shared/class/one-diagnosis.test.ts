@@ -1,9 +1,9 @@
 /** A class's timeline, discussion and evidence all tell the game's one diagnosis. */
 import { describe, expect, test } from 'vitest';
-import { evidenceInMeeting } from '#shared/class/marks/game-evidence.ts';
-import { openMistakeIn } from '#shared/class/marks/open-mistake.ts';
-import { candidateMomentsIn } from '#shared/class/questions/candidate-moments.ts';
-import { hasQuestion, subjectOfMove } from '#shared/class/questions/instructive-moments.ts';
+import { evidenceInMeeting } from '#shared/class/marks/games/game-evidence.ts';
+import { openMistakeIn } from '#shared/class/meetings/open-mistake.ts';
+import { candidateMomentsIn } from '#shared/class/meetings/discussion/candidate-moments.ts';
+import { hasQuestion, subjectOfMove } from '#shared/class/meetings/discussion/instructive-moments.ts';
 import { digestOfGame } from '#shared/class/recap/game-digest.ts';
 import { accountOf } from '#shared/protocols/paxos/account/account.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';

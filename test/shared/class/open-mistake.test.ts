@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { attemptsSince, openMistakeIn } from '#shared/class/marks/open-mistake.ts';
-import { standingsOf } from '#shared/class/marks/standing.ts';
+import { attemptsSince, openMistakeIn } from '#shared/class/meetings/open-mistake.ts';
+import { standingsOf } from '#shared/class/evidence/standing.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const move = (concept, command, rule: string | null = null, rest = {}) => ({

@@ -1,8 +1,8 @@
 /** Nobody shares a seat or watches while a bot has one. */
 import { expect, test } from 'vitest';
-import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/class.ts';
-import { meetingProtocol } from '#shared/class/protocol.ts';
-import { placesIn, seatsIn } from '#shared/class/state/seating.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
+import { meetingProtocol } from '#shared/class/base/protocol.ts';
+import { placesIn, seatsIn } from '#shared/class/meetings/rooms/seating.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withEntry, withoutEntry } from '#shared/class/collections.ts';
+import { withEntry, withoutEntry } from '#shared/class/base/collections.ts';
 
 test('every version of a map keeps the entries and the order that a copied map would have', async () => {
   const step = fc.record({ key: fc.nat(90), kind: fc.nat(9), back: fc.constantFrom(0, 0, 0, 0, 0, 1) });

@@ -1,7 +1,7 @@
 /** A student is graded on their own moves, and never on what a scene does in their seat. */
 import { describe, expect, test } from 'vitest';
-import { activityIn, ruleBreaksOf } from '#shared/class/marks/activity-by-person.ts';
-import { actRows } from '#shared/class/marks/acts-spreadsheet.ts';
+import { activityIn, ruleBreaksOf } from '#shared/class/marks/games/activity-by-person.ts';
+import { actRows } from '#shared/class/marks/games/acts-spreadsheet.ts';
 import { assignmentGrade } from '#shared/class/marks/single-grade.ts';
 import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { hasActed } from '#shared/learning/lessons/decisions.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { seatsOf } from '#shared/engine/game/seats.ts';
-import { newRoomsNeeded, spreadOverRooms, type RoomVacancies } from '#shared/class/state/seating.ts';
-import type { LeftoverPolicy } from '#shared/class/model/people.ts';
+import { newRoomsNeeded, spreadOverRooms, type RoomVacancies } from '#shared/class/meetings/rooms/seating.ts';
+import type { LeftoverPolicy } from '#shared/class/base/people.ts';
 
 const students = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);
 const fresh = (count: number, armies: number): readonly RoomVacancies[] =>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { StudentActivity } from '#shared/class/marks/activity-by-person.ts';
+import type { StudentActivity } from '#shared/class/marks/games/activity-by-person.ts';
 import { assignmentGrade, classGrade, type GradedPoll, type GradedGame } from '#shared/class/marks/single-grade.ts';
-import type { GuessGrades } from '#shared/class/model/polls.ts';
+import type { GuessGrades } from '#shared/class/meetings/polls/polls.ts';
 import type { LessonResult } from '#shared/learning/lessons/result.ts';
 
 const game = (round: number, rest: Partial<StudentActivity> = {}): GradedGame => ({

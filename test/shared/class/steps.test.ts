@@ -1,21 +1,21 @@
 /** Moving through an agenda in both directions, and editing it on the way. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { gamesOf } from '#shared/class/parts/agenda.ts';
-import { decideClass, evolveClass, NO_CLASS } from '#shared/class/class.ts';
-import { digestOf } from '#shared/class/agenda-edits.ts';
-import { AGENDAS, FALLBACK_STEPS } from '#shared/class/model/agenda.ts';
-import { isTeachable } from '#shared/class/protocol.ts';
+import { gamesOf } from '#shared/class/meetings/agenda/agenda-part.ts';
+import { decideClass, evolveClass, NO_CLASS } from '#shared/class/whole/class.ts';
+import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { AGENDAS, FALLBACK_STEPS } from '#shared/class/meetings/agenda/agenda.ts';
+import { isTeachable } from '#shared/class/base/protocol.ts';
 import { conceptsOf } from '#shared/learning/questions/concepts.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { agendaSchema, STEP_KINDS } from '#shared/class/steps/table.ts';
-import { upgradeAgenda } from '#shared/class/state/agenda-upgrade.ts';
+import { agendaSchema, STEP_KINDS } from '#shared/class/meetings/steps/table.ts';
+import { upgradeAgenda } from '#shared/class/meetings/agenda/agenda-upgrade.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { shownAgenda } from '#shared/class/state/shown-agenda.ts';
+import { shownAgenda } from '#shared/class/meetings/agenda/shown-agenda.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
 
 const QUESTION = { text: 'Why?', options: ['Because', 'No'], answer: 0 };

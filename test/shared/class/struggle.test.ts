@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { compareStruggles, struggleReportOf } from '#shared/class/marks/diagnosis.ts';
+import { compareStruggles, struggleReportOf } from '#shared/class/marks/standings/help-list.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { standingsOf } from '#shared/class/marks/standing.ts';
+import { standingsOf } from '#shared/class/evidence/standing.ts';
 
 const VOTE = { concept: 'choosing', right: false, helped: false, source: { kind: 'vote', option: 'a' } };
 const MOVE = { ...VOTE, source: { kind: 'move', rule: 'O3', command: { type: 'accept' } } };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ruleBreaksOf } from '#shared/class/marks/activity-by-person.ts';
+import { ruleBreaksOf } from '#shared/class/marks/games/activity-by-person.ts';
 import type { Violation } from '#shared/protocols/paxos/finding.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { headerFor, newPlay, playWithBots } from '../../support/play.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { featsOf, gameIn, isParted, MOMENTS, predictionsIn } from '../../../tools/bench/support/battle-figures.ts';
 import { BattleTable } from '../../../tools/bench/support/battle-table.ts';
 import { Commander, TACTICS } from '../../../tools/bench/support/commander.ts';
-import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
+import { actingSeatOf } from '#shared/class/marks/games/acts-spreadsheet.ts';
 import { isProposer } from '#shared/engine/game/seats.ts';
 import { friendsSettings } from '#shared/engine/room/battle.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';

@@ -6,11 +6,11 @@ import { NO_DOWNTIMES } from '#shared/host/base/outages.ts';
 import { deleteExpired } from '#shared/host/retention/sweep.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { ServerStore } from '#shared/host/base/store.ts';
-import type { ClassEvent } from '#shared/class/model/class.ts';
+import type { ClassEvent } from '#shared/class/base/class.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { retentionAt } from '#shared/host/class/retention-policy.ts';
-import { FOR_GOOD } from '#shared/class/state/games.ts';
+import { FOR_GOOD } from '#shared/class/meetings/rooms/games.ts';
 
 const DAY = 86_400_000;
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS } from '#shared/class/class.ts';
+import { NO_CLASS } from '#shared/class/whole/class.ts';
 import { judgeGame } from '#shared/host/base/judge-game.ts';
 import { sessionStream } from '#shared/host/base/stream-names.ts';
 import { highlightedSubject, shortlistOf } from '#shared/host/class/discussion-subject.ts';

@@ -1,15 +1,15 @@
 /** A class that is opened from a snapshot answers exactly as one that replays its whole log. */
 import { describe, expect, test } from 'vitest';
-import { assignmentIn, worksheetsAt } from '#shared/class/state/assignments.ts';
-import type { ClassEvent, ClassState } from '#shared/class/model/class.ts';
-import { scopeKey, workIn } from '#shared/class/model/evidence.ts';
-import { classNeeds } from '#shared/class/marks/class-needs.ts';
-import { standingsOfStudent } from '#shared/class/marks/meeting-standings.ts';
-import { weekOf } from '#shared/class/marks/weeks.ts';
+import { assignmentIn, worksheetsAt } from '#shared/class/homework/assignments.ts';
+import type { ClassEvent, ClassState } from '#shared/class/base/class.ts';
+import { scopeKey, workIn } from '#shared/class/evidence/evidence.ts';
+import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
+import { standingsOfStudent } from '#shared/class/marks/standings/meeting-standings.ts';
+import { weekOf } from '#shared/class/marks/standings/weeks.ts';
 import { sittingResultsOf, marksInScope, worksheetScore } from '#shared/class/marks/scope-marks.ts';
-import { isMap } from '#shared/class/collections.ts';
-import { scopesOf } from '#shared/class/shelves.ts';
-import { NO_CLASS } from '#shared/class/class.ts';
+import { isMap } from '#shared/class/base/collections.ts';
+import { scopesOf } from '#shared/class/marks/shelves.ts';
+import { NO_CLASS } from '#shared/class/whole/class.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { NO_METRICS } from '#shared/host/base/deps.ts';
 import { GroupCommit } from '#shared/host/base/group-commit.ts';

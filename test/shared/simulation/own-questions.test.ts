@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { keyOwnQuestion, withoutKey } from '#shared/class/model/questions.ts';
+import { keyOwnQuestion, withoutKey } from '#shared/class/base/questions.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { optionFor } from '#shared/simulation/habits.ts';

@@ -2,8 +2,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import { newToken } from '#server/system/random-ids.ts';
-import type { MeetingStep } from '#shared/class/model/agenda.ts';
-import { isTeachable } from '#shared/class/protocol.ts';
+import type { MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
+import { isTeachable } from '#shared/class/base/protocol.ts';
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { habitOf, REHEARSAL_STUDENTS } from '#shared/simulation/casts.ts';

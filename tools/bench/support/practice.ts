@@ -1,12 +1,12 @@
 /** One student at homework that goes on until it is mastered. The class decides as on a server, in simulated time. */
-import { applyClassEvents, decideClass, decideClassInternal, NO_CLASS } from '#shared/class/class.ts';
+import { applyClassEvents, decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
 import { studentMarksIn } from '#shared/class/marks/scope-marks.ts';
-import type { ClassState } from '#shared/class/model/class.ts';
-import { eventsOf, type ClassDecision } from '#shared/class/model/decision.ts';
-import type { PosedClassQuestion, QuizCommand } from '#shared/class/model/questions.ts';
-import { isTeachable } from '#shared/class/protocol.ts';
-import { decideWorksheet, worksheetView } from '#shared/class/marks/worksheets.ts';
-import { masterySet } from '#shared/class/state/assignments.ts';
+import type { ClassState } from '#shared/class/base/class.ts';
+import { eventsOf, type ClassDecision } from '#shared/class/base/decision.ts';
+import type { PosedClassQuestion, QuizCommand } from '#shared/class/base/questions.ts';
+import { isTeachable } from '#shared/class/base/protocol.ts';
+import { decideWorksheet, worksheetView } from '#shared/class/homework/worksheets.ts';
+import { masterySet } from '#shared/class/homework/assignments.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import type { Concept } from '#shared/learning/questions/concepts.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';

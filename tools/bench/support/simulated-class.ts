@@ -1,22 +1,22 @@
 /** Teaches one class of simulated students on the real server, over loopback sockets and in simulated time. */
-import { compareStruggles } from '#shared/class/marks/diagnosis.ts';
+import { compareStruggles } from '#shared/class/marks/standings/help-list.ts';
 import { createHash } from 'node:crypto';
 import type { AddressInfo } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
 import { io, type Socket } from 'socket.io-client';
-import { isPlayed, isTeachable, type ClassProtocols } from '#shared/class/protocol.ts';
+import { isPlayed, isTeachable, type ClassProtocols } from '#shared/class/base/protocol.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { createApplication } from '#server/application.ts';
 import { configFrom } from '#server/config.ts';
 import { judgeDesignsInThread } from '#server/judge/judge-in-thread.ts';
-import { STAGES } from '#shared/class/model/discussion.ts';
-import { BATTLE_AGENDAS, type StepKind } from '#shared/class/model/agenda.ts';
+import { STAGES } from '#shared/class/meetings/discussion/discussion.ts';
+import { BATTLE_AGENDAS, type StepKind } from '#shared/class/meetings/agenda/agenda.ts';
 import { judgeGame } from '#shared/host/base/judge-game.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { conceptOfRule, conceptsOf, type Concept } from '#shared/learning/questions/concepts.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
-import { masterySet } from '#shared/class/state/assignments.ts';
+import { masterySet } from '#shared/class/homework/assignments.ts';
 import type { Habit } from '#shared/simulation/habits.ts';
 import { SimulatedStudent, type StudentSocket } from '#shared/simulation/student.ts';
 import type { ClassView, DashboardView } from '#shared/wire/class-view.ts';
@@ -25,8 +25,8 @@ import type { RequestName, Requests } from '#shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer } from '#shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
-import type { Standings } from '#shared/class/marks/standing.ts';
-import { answeredLetterId } from '#shared/class/model/evidence.ts';
+import type { Standings } from '#shared/class/evidence/standing.ts';
+import { answeredLetterId } from '#shared/class/evidence/evidence.ts';
 
 /** The time that a student takes for a move or an answer, in milliseconds. */
 const PACE = [8000, 25_000] as const;

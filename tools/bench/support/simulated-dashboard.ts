@@ -1,5 +1,5 @@
 /** Makes the requests of an instructor's dashboard that stays on its Now tab: it enters the class and every room. */
-import { votingRoundOf } from '#shared/class/state/discussion.ts';
+import { votingRoundOf } from '#shared/class/meetings/discussion/open-discussion.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { PINNED_SCREENS, type AgendaView } from '#shared/class/model/agenda.ts';
+  import { PINNED_SCREENS, type AgendaView } from '#shared/class/meetings/agenda/agenda.ts';
   import { rootClass } from '#client/platform/browser/root-class.ts';
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { digestOf } from '#shared/class/agenda-edits.ts';
-  import { BATTLE_AGENDAS, minutesOf, AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
+  import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { BATTLE_AGENDAS, minutesOf, AGENDAS, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
   import { protocolIdOf, protocolIn } from '#shared/engine/game/protocol-id.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import { stepKeyOf } from '#shared/class/agenda-edits.ts';
-  import { minutesOf, AGENDA_LIMITS, type StepKind } from '#shared/class/model/agenda.ts';
-  import { stepRefusal } from '#shared/class/steps/table.ts';
+  import { stepKeyOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { minutesOf, AGENDA_LIMITS, type StepKind } from '#shared/class/meetings/agenda/agenda.ts';
+  import { stepRefusal } from '#shared/class/meetings/steps/table.ts';
   import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
   import { defaultSettings } from '#shared/engine/room/settings.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
@@ -26,7 +26,7 @@
   import { watchMeeting } from '../../meetings/watch-meeting.svelte.ts';
   import { meetingTitle } from '../../meetings/meeting-list.ts';
   import StepLine from './StepLine.svelte';
-  import { traitsOf } from '#shared/class/model/step-traits.ts';
+  import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
 
   /** Edits the agenda of any meeting. It keeps editing the same meeting even if the class moves on to another. */
   interface Props extends DashboardProps {

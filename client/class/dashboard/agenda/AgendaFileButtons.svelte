@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { lessonsIn, writeAgendaFile, type AgendaFile } from '#shared/class/agenda-file.ts';
-  import { readAgendaFile } from '#shared/class/read-agenda-file.ts';
+  import { lessonsIn, writeAgendaFile, type AgendaFile } from '#shared/class/material/agenda-file.ts';
+  import { readAgendaFile } from '#shared/class/material/read-agenda-file.ts';
   import { FILE_LIMITS, sizeFault } from '#shared/files/text-file.ts';
   import { protocolIdOf, protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { saveText } from '#client/platform/browser/save-file.ts';

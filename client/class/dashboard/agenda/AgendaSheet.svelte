@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { minutesOf, AGENDAS } from '#shared/class/model/agenda.ts';
+  import { minutesOf, AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import type { Lecture } from '../../model/protocol-parts.ts';
   import { m } from '#messages';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
   import * as v from 'valibot';
-  import { digestOf, stepKeyOf } from '#shared/class/agenda-edits.ts';
-  import { AGENDA_LIMITS } from '#shared/class/model/agenda.ts';
+  import { digestOf, stepKeyOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { AGENDA_LIMITS } from '#shared/class/meetings/agenda/agenda.ts';
   import { StoredDraft } from '#client/platform/browser/stored-draft.svelte.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import type { Lecture } from '../../model/protocol-parts.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { AGENDA_LIMITS } from '#shared/class/model/agenda.ts';
+  import { AGENDA_LIMITS } from '#shared/class/meetings/agenda/agenda.ts';
   import { m } from '#messages';
   import LimitedField from '#client/ui/parts/LimitedField.svelte';
   import SureButton from '#client/ui/parts/SureButton.svelte';

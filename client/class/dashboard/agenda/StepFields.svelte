@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { AGENDA_LIMITS, type StepKind } from '#shared/class/model/agenda.ts';
+  import { AGENDA_LIMITS, type StepKind } from '#shared/class/meetings/agenda/agenda.ts';
   import { plainText } from '#shared/engine/room/typed-text.ts';
   import { m } from '#messages';
   import LimitedField from '#client/ui/parts/LimitedField.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MeetingStep } from '#shared/class/model/agenda.ts';
+  import type { MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
   import Markdown from '#client/ui/parts/markdown/Markdown.svelte';
   import { stepViewsOf } from '../../steps/table.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { StepKind } from '#shared/class/model/agenda.ts';
-  import { traitsOf } from '#shared/class/model/step-traits.ts';
+  import type { StepKind } from '#shared/class/meetings/agenda/agenda.ts';
+  import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
   import { m } from '#messages';
   import WithAnyProtocol from '#client/ui/parts/WithAnyProtocol.svelte';
   import CurrentSitting from '../../meetings/CurrentSitting.svelte';

@@ -1,7 +1,14 @@
 /** The agenda as it is being edited. It is stored in the browser, and follows the changes that are saved elsewhere. */
-import { digestOf, isSame, stepKeyOf, mergeSteps, withCurrentStep, assignStepIds } from '#shared/class/agenda-edits.ts';
-import { faultInAgenda, lessonsIn, type AgendaFault, type AgendaFile } from '#shared/class/agenda-file.ts';
-import type { AgendaView } from '#shared/class/model/agenda.ts';
+import {
+  digestOf,
+  isSame,
+  stepKeyOf,
+  mergeSteps,
+  withCurrentStep,
+  assignStepIds,
+} from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { faultInAgenda, lessonsIn, type AgendaFault, type AgendaFile } from '#shared/class/material/agenda-file.ts';
+import type { AgendaView } from '#shared/class/meetings/agenda/agenda.ts';
 import type { BaseProtocols } from '#shared/full-protocol.ts';
 import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
@@ -10,7 +17,7 @@ import type { StoredDraft } from '#client/platform/browser/stored-draft.svelte.t
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import type { AgendaEdits } from '../../model/unsaved-agenda.ts';
 import { newId } from '#client/platform/net/new-id.ts';
-import type { MeetingSummary } from '#shared/class/model/meetings.ts';
+import type { MeetingSummary } from '#shared/class/meetings/meeting.ts';
 
 type Steps = AgendaView['steps'];
 

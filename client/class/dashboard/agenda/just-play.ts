@@ -5,7 +5,7 @@ import {
   presetAgendas,
   type AgendaView,
   type MeetingStep,
-} from '#shared/class/model/agenda.ts';
+} from '#shared/class/meetings/agenda/agenda.ts';
 import { hasSeats, type Outline } from '#shared/engine/game/outline.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';

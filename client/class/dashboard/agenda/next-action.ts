@@ -1,5 +1,5 @@
 /** The commands and labels of the Next and Back buttons at each step of a meeting. */
-import type { StepKind } from '#shared/class/model/agenda.ts';
+import type { StepKind } from '#shared/class/meetings/agenda/agenda.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { m } from '#messages';
 import { endCommand } from '../../meetings/term.ts';
@@ -7,7 +7,7 @@ import type { StepAction, StepContext } from '../../steps/step-views.ts';
 import { titleOf, stepViewsOf } from '../../steps/table.ts';
 import { agendaStepName } from '#client/ui/words/by-id.ts';
 import { sentences } from '#client/ui/words/text.ts';
-import { traitsOf } from '#shared/class/model/step-traits.ts';
+import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
 
 export type MeetingContext = Omit<StepContext<StepKind>, 'step'>;
 

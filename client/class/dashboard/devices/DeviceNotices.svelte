@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { DeviceCommand, RecordView } from '#shared/class/students/records.ts';
+  import type { DeviceCommand, RecordView } from '#shared/class/people/records/records.ts';
   import Notice from '#client/game/room/notices/Notice.svelte';
   import { m } from '#messages';
   import type { Failure } from '#client/platform/net/retry-when-busy.ts';

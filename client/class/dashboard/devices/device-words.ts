@@ -1,4 +1,4 @@
-import type { DeviceView } from '#shared/class/students/records.ts';
+import type { DeviceView } from '#shared/class/people/records/records.ts';
 import { m } from '#messages';
 import { listed } from '#client/ui/words/text.ts';
 

@@ -1,5 +1,5 @@
-import type { ActRow, BrokenRule } from '#shared/class/marks/acts-spreadsheet.ts';
-import type { PlayedProtocol } from '#shared/class/protocol.ts';
+import type { ActRow, BrokenRule } from '#shared/class/marks/games/acts-spreadsheet.ts';
+import type { PlayedProtocol } from '#shared/class/base/protocol.ts';
 import type { StudentsByMember } from '#shared/wire/wire.ts';
 import { csvText } from '../../model/csv-text.ts';
 import { identifierCells, identifierColumns, type StudentsByAlias } from '../gradebook/students.ts';

@@ -1,7 +1,7 @@
 /** File exports of played games: their records, their verdicts, and one table of all acts. */
 import { strToU8, zipSync, type Zippable } from 'fflate';
-import { judgedActRows } from '#shared/class/marks/acts-spreadsheet.ts';
-import type { TeachingPart } from '#shared/class/teaching-part.ts';
+import { judgedActRows } from '#shared/class/marks/games/acts-spreadsheet.ts';
+import type { TeachingPart } from '#shared/class/evidence/teaching.ts';
 import type { Protocol } from '#shared/engine/game/protocol.ts';
 import type { Verdict } from '#shared/engine/game/verdict.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';

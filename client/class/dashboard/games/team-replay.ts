@@ -2,7 +2,7 @@
  * What a class's replay shows to its teaching team alone. It is fetched each time that the replay opens and is never stored,
  * so deleting a student leaves no copy of their name in this browser.
  */
-import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
+import type { BlockedMove } from '#shared/class/marks/games/blocked-moves.ts';
 import type { Connection } from '#client/platform/net/connection.svelte.ts';
 import type { Credential } from '#client/platform/net/credentials.ts';
 import { askOnce } from '#client/platform/net/join-requests.ts';

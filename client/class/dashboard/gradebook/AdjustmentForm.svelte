@@ -7,7 +7,7 @@
     type GradebookColumn,
     type GradebookRow,
   } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '#shared/class/model/marks.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/evidence/mark-pair.ts';
   import {
     changeAdjustment,
     changesTo,
@@ -17,7 +17,7 @@
     type CellEdit,
     type AdjustmentChanges,
     type Field,
-  } from '#shared/class/students/adjustments.ts';
+  } from '#shared/class/people/records/adjustments.ts';
   import { decimalIn, plainText } from '#shared/engine/room/typed-text.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { offerApproval } from '../../model/just-marked.svelte.ts';
@@ -31,7 +31,7 @@
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import DeadlineField from '../../meetings/DeadlineField.svelte';
   import { parseMark } from '../uploaded-marks/marks-sheet.ts';
-  import { deadlineFor } from '#shared/class/state/assignments.ts';
+  import { deadlineFor } from '#shared/class/homework/assignments.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
   import { markChangeWords } from './MarkHistory.svelte';
   import TickBox from '#client/ui/parts/TickBox.svelte';

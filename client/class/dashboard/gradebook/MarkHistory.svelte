@@ -34,9 +34,9 @@
 
 <script lang="ts">
   import { columnTraits, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '#shared/class/model/marks.ts';
-  import type { RecordId } from '#shared/class/model/people.ts';
-  import type { MarkChange } from '#shared/class/students/mark-history.ts';
+  import { MARK_KINDS } from '#shared/class/evidence/mark-pair.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
+  import type { MarkChange } from '#shared/class/people/records/mark-history.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '#messages';
   import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';

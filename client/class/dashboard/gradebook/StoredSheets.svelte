@@ -6,7 +6,7 @@
   import { withRetry } from '#client/platform/net/retry-when-busy.ts';
   import { offeredProtocols } from '#client/protocol.ts';
   import { sheetsCsv } from './sheets-csv.ts';
-  import type { SheetView } from '#shared/class/parts/sheets.ts';
+  import type { SheetView } from '#shared/class/marks/progress-sheets-part.ts';
   import type { Refused } from '#shared/wire/refusal.ts';
   import type { Offline } from '#client/platform/net/response.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { averageOf, cellOf, isCounted, weightedTotalOf, columnTraits } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '#shared/class/model/marks.ts';
+  import { MARK_KINDS } from '#shared/class/evidence/mark-pair.ts';
   import { m } from '#messages';
   import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
   import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
@@ -14,7 +14,7 @@
   import { withoutEarlyZeros } from '../../results/running-meeting.ts';
   import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
-  import { conceptsNeedingWork } from '#shared/class/marks/standing.ts';
+  import { conceptsNeedingWork } from '#shared/class/evidence/standing.ts';
 
   /** One student's marks for the term. All missed work can be excused at once, as for a late enrolment or an illness. */
   interface Props extends DashboardProps {

@@ -1,6 +1,6 @@
 import type { Gradebook, GradebookRow } from '#shared/class/marks/gradebook.ts';
-import type { Sitting } from '#shared/class/model/sections.ts';
-import { isGuest } from '#shared/class/state/sittings.ts';
+import type { Sitting } from '#shared/class/base/sections.ts';
+import { isGuest } from '#shared/class/meetings/sittings.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { isUnstarted } from '../../meetings/meeting-list.ts';
 import { sittingsSoFar } from '../../meetings/term.ts';

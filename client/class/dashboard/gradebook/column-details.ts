@@ -1,6 +1,6 @@
 /** Fetches what the gradebook's cells leave out: the results by concept, for a spreadsheet. */
 import { columnTraits, type GradebookRow, type WorkColumn } from '#shared/class/marks/gradebook.ts';
-import type { DiagnosedMarks } from '#shared/class/model/marks.ts';
+import type { DiagnosedMarks } from '#shared/class/evidence/mark-pair.ts';
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { conceptsOf, type Concept } from '#shared/learning/questions/concepts.ts';
@@ -10,7 +10,7 @@ import { fetchGradeColumns } from './grade-columns.ts';
 import type { Connection } from '#client/platform/net/connection.svelte.ts';
 import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
 import type { DetailColumns } from './grade-files.ts';
-import { conceptsNeedingWork } from '#shared/class/marks/standing.ts';
+import { conceptsNeedingWork } from '#shared/class/evidence/standing.ts';
 
 type Request = Connection['request'];
 type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster' | 'asks'>;

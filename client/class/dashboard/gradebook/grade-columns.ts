@@ -4,9 +4,9 @@
  */
 import { assignmentGrade, classGrade, type GradedGame } from '#shared/class/marks/single-grade.ts';
 import type { WorkColumn } from '#shared/class/marks/gradebook.ts';
-import type { Grade, GradePart, Marks } from '#shared/class/model/marks.ts';
-import { SESSIONS_AT_ONCE } from '#shared/class/marks/activity-by-person.ts';
-import { contentsOf } from '#shared/class/model/homework.ts';
+import type { Grade, GradePart, Marks } from '#shared/class/evidence/mark-pair.ts';
+import { SESSIONS_AT_ONCE } from '#shared/class/marks/games/activity-by-person.ts';
+import { contentsOf } from '#shared/class/homework/homework.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { MarksView } from '#shared/wire/marks-view.ts';
 import type { Connection } from '#client/platform/net/connection.svelte.ts';

@@ -3,7 +3,7 @@
  * are not translated, so that a later import finds the same grade items. docs/reference/exports.md describes the formats.
  */
 import Papa from 'papaparse';
-import { grouped } from '#shared/class/collections.ts';
+import { grouped } from '#shared/class/base/collections.ts';
 import {
   averageOf,
   cellOf,
@@ -11,8 +11,8 @@ import {
   type GradebookColumn,
   type GradebookRow,
 } from '#shared/class/marks/gradebook.ts';
-import { MARK_KINDS, type MarkKind } from '#shared/class/model/marks.ts';
-import { identifierKey } from '#shared/class/students/roster.ts';
+import { MARK_KINDS, type MarkKind } from '#shared/class/evidence/mark-pair.ts';
+import { identifierKey } from '#shared/class/people/roster/roster.ts';
 import { plainKey, withoutNumber } from '#shared/engine/room/names.ts';
 import { escapeFormulas, hasFormula, needsQuotes } from '#shared/files/csv.ts';
 import { csvText } from '../../model/csv-text.ts';

@@ -1,5 +1,5 @@
 /** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/reference/exports.md lists the columns. */
-import type { SheetView } from '#shared/class/parts/sheets.ts';
+import type { SheetView } from '#shared/class/marks/progress-sheets-part.ts';
 import { selectableProtocols, type Outlined } from '#shared/engine/game/outline.ts';
 import { csvText } from '../../model/csv-text.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the students' records by pseudonym, for the exports. Only the server decides who is who. */
-import type { RecordView } from '#shared/class/students/records.ts';
-import { IDENTIFIERS, type Identifiers } from '#shared/class/students/roster.ts';
+import type { RecordView } from '#shared/class/people/records/records.ts';
+import { IDENTIFIERS, type Identifiers } from '#shared/class/people/roster/roster.ts';
 
 export type StudentsByAlias = ReadonlyMap<string, Pick<RecordView, 'record' | 'name' | keyof Identifiers>>;
 

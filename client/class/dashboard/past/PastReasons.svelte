@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClassQuestion } from '#shared/class/model/questions.ts';
-  import type { PastReason } from '#shared/class/model/reasons.ts';
+  import type { ClassQuestion } from '#shared/class/base/questions.ts';
+  import type { PastReason } from '#shared/class/meetings/discussion/reason.ts';
   import { optionLabel } from '#client/learning/questions/words.ts';
   import { m } from '#messages';
   import { offeredProtocols } from '#client/protocol.ts';

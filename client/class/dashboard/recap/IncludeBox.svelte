@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GameMoment } from '#shared/class/model/agenda.ts';
+  import type { GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
   import { m } from '#messages';
   import type { Debrief } from './debrief.svelte.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { grouped } from '#shared/class/collections.ts';
+  import { grouped } from '#shared/class/base/collections.ts';
   import { m } from '#messages';
   import { conceptWords } from '#client/ui/words/by-id.ts';
   import { byName } from '../../model/by-name.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GameMoment } from '#shared/class/model/agenda.ts';
+  import type { GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
   import OptionStamps from '#client/learning/questions/OptionStamps.svelte';
   import PositionView from '#client/learning/questions/PositionView.svelte';
   import { explanationWords, questionWords } from '#client/learning/questions/words.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { candidateMomentsIn } from '#shared/class/questions/candidate-moments.ts';
-  import { hasQuestion } from '#shared/class/questions/instructive-moments.ts';
+  import { candidateMomentsIn } from '#shared/class/meetings/discussion/candidate-moments.ts';
+  import { hasQuestion } from '#shared/class/meetings/discussion/instructive-moments.ts';
   import type { GameEvent } from '#shared/engine/game/events.ts';
   import type { GameHeader } from '#shared/engine/game/header.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { GameMoment } from '#shared/class/model/agenda.ts';
-  import { isSameMoment } from '#shared/class/state/discussion.ts';
+  import type { GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
+  import { isSameMoment } from '#shared/class/meetings/discussion/open-discussion.ts';
   import type { RecapMoment } from '#shared/wire/recap-view.ts';
   import { m } from '#messages';
   import { useCast } from '#client/ui/parts/cast.ts';

@@ -1,6 +1,6 @@
 /** Puts moments into an agenda's debrief, and takes them out. */
-import { momentsOfStep, type GameMoment, type MeetingStep } from '#shared/class/model/agenda.ts';
-import { isSameMoment } from '#shared/class/state/discussion.ts';
+import { momentsOfStep, type GameMoment, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
+import { isSameMoment } from '#shared/class/meetings/discussion/open-discussion.ts';
 
 export const MINUTES_FOR_EACH = 4;
 

@@ -1,9 +1,9 @@
 /** The debrief that a recap's moments go into: the next step if a sitting is on, or else the start of the next meeting. */
-import { digestOf } from '#shared/class/agenda-edits.ts';
-import { AGENDA_LIMITS, minutesOf, momentsOfStep, type GameMoment } from '#shared/class/model/agenda.ts';
-import type { MeetingSummary } from '#shared/class/model/meetings.ts';
-import type { Sitting } from '#shared/class/model/sections.ts';
-import { isSameMoment } from '#shared/class/state/discussion.ts';
+import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { AGENDA_LIMITS, minutesOf, momentsOfStep, type GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
+import type { MeetingSummary } from '#shared/class/meetings/meeting.ts';
+import type { Sitting } from '#shared/class/base/sections.ts';
+import { isSameMoment } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { protocolIdOf, protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { oneAtATime } from '#shared/host/base/one-at-a-time.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';

@@ -1,5 +1,5 @@
 /** What the reader has chosen in a recap, and what they may therefore see of it. */
-import type { RecordId } from '#shared/class/model/people.ts';
+import type { RecordId } from '#shared/class/base/people.ts';
 import type { RuleMark } from '#shared/class/recap/game-digest.ts';
 import { isMistakeIn, type Outlined } from '#shared/engine/game/outline.ts';
 import { conceptOfRule, protocolOfTopic, type Concept } from '#shared/learning/questions/concepts.ts';

@@ -1,6 +1,6 @@
 /** Where a recap's playhead is, and where it goes. */
-import type { GameMoment } from '#shared/class/model/agenda.ts';
-import type { Origin } from '#shared/class/model/discussion.ts';
+import type { GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
+import type { Origin } from '#shared/class/meetings/discussion/discussion.ts';
 import type { RuleMark } from '#shared/class/recap/game-digest.ts';
 import { instanceId, splitInstanceId } from '#shared/engine/judge/instances.ts';
 import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';

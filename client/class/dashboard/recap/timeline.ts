@@ -1,9 +1,9 @@
 /** Lays a recap out: a column for each step, a lane for each room or player, and a bar for each game. */
-import { grouped } from '#shared/class/collections.ts';
-import type { RecordId } from '#shared/class/model/people.ts';
+import { grouped } from '#shared/class/base/collections.ts';
+import type { RecordId } from '#shared/class/base/people.ts';
 import type { RuleMark } from '#shared/class/recap/game-digest.ts';
 import type { TaughtStep } from '#shared/class/recap/taught-steps.ts';
-import { traitsOf } from '#shared/class/model/step-traits.ts';
+import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
 import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
 
 /** Times are in milliseconds since 1970. */

@@ -1,6 +1,6 @@
 /** One student's wrong moves with their numbers and times. A recap has only their rules, so these are fetched on demand. */
-import type { GameMoment } from '#shared/class/model/agenda.ts';
-import type { RecordId } from '#shared/class/model/people.ts';
+import type { GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
+import type { RecordId } from '#shared/class/base/people.ts';
 import { protocolOfTopic } from '#shared/learning/questions/concepts.ts';
 import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
 import { offeredProtocols } from '#client/protocol.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
-  import { isTeachable } from '#shared/class/protocol.ts';
+  import { isTeachable } from '#shared/class/base/protocol.ts';
   import { conceptsOf } from '#shared/learning/questions/concepts.ts';
   import { SimulatedStudent } from '#shared/simulation/student.ts';
   import { goHome, goToDashboard } from '#client/platform/browser/navigation.ts';
@@ -23,7 +23,7 @@
     REHEARSAL_STUDENTS,
     type StudentProfile,
   } from '#shared/simulation/casts.ts';
-  import { currentTraits } from '#shared/class/model/step-traits.ts';
+  import { currentTraits } from '#shared/class/meetings/agenda/step-traits.ts';
 
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
   let { model, view, onrecap }: DashboardProps & { onrecap: (meeting: number) => Promise<unknown> } = $props();

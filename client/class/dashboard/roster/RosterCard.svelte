@@ -16,7 +16,7 @@
   import { parseRoster, type FlaggedRows } from './roster.ts';
   import RowsChoice from './RowsChoice.svelte';
   import { withIdentifier } from '#client/ui/words/identities.ts';
-  import { correctedRoster, type RosterEntry } from '#shared/class/students/roster.ts';
+  import { correctedRoster, type RosterEntry } from '#shared/class/people/roster/roster.ts';
   import RosterRemarks from './RosterRemarks.svelte';
   import SheetInput from './SheetInput.svelte';
   import Choice from '#client/ui/parts/Choice.svelte';

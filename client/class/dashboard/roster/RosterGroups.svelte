@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { grouped } from '#shared/class/collections.ts';
-  import type { Section } from '#shared/class/model/sections.ts';
+  import { grouped } from '#shared/class/base/collections.ts';
+  import type { Section } from '#shared/class/base/sections.ts';
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { withIdentifier } from '#client/ui/words/identities.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { grouped } from '#shared/class/collections.ts';
-  import { identifiersOf, LONGEST_ID, type RosterEntry } from '#shared/class/students/roster.ts';
-  import { LONGEST_SECTION } from '#shared/class/model/sections.ts';
-  import type { RosterEffect, StudentChange } from '#shared/class/students/roster-effect.ts';
+  import { grouped } from '#shared/class/base/collections.ts';
+  import { identifiersOf, LONGEST_ID, type RosterEntry } from '#shared/class/people/roster/roster.ts';
+  import { LONGEST_SECTION } from '#shared/class/base/sections.ts';
+  import type { RosterEffect, StudentChange } from '#shared/class/people/roster/roster-effect.ts';
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { withIdentifier } from '#client/ui/words/identities.ts';

@@ -2,7 +2,7 @@
  * Finds the stored entries that came from the same rows as an upload's, but were read differently: by an earlier release,
  * or with other columns chosen. They share no identifier with the new entries, so each student would be listed twice.
  */
-import { grouped } from '#shared/class/collections.ts';
+import { grouped } from '#shared/class/base/collections.ts';
 import {
   identifierKey,
   identifiersOf,
@@ -10,7 +10,7 @@ import {
   rosterKeysOf,
   type RosterCorrection,
   type RosterEntry,
-} from '#shared/class/students/roster.ts';
+} from '#shared/class/people/roster/roster.ts';
 import { nameKey } from '#shared/engine/room/names.ts';
 import { githubColumnsIn } from './roster-columns.ts';
 import { plainNumber } from './roster-numbers.ts';

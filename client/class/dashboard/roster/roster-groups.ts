@@ -2,15 +2,15 @@
  * Turns the groups in a roster into sections. Nothing in a file says whether "Tue, 10:00" is one group or two, or which of a
  * student's groups meets. So every reading is offered, and the instructor ticks the sections.
  */
-import { grouped } from '#shared/class/collections.ts';
-import { LONGEST_SECTION, type Section } from '#shared/class/model/sections.ts';
+import { grouped } from '#shared/class/base/collections.ts';
+import { LONGEST_SECTION, type Section } from '#shared/class/base/sections.ts';
 import {
   GROUP_SEPARATOR,
   withMeetsWith,
   sectionIn,
   fingerprint,
   type RosterEntry,
-} from '#shared/class/students/roster.ts';
+} from '#shared/class/people/roster/roster.ts';
 import { nameKey, tidyText } from '#shared/engine/room/names.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { byName } from '../../model/by-name.ts';

@@ -1,4 +1,4 @@
-import { recognise, rosterChange, type RosterEntry } from '#shared/class/students/roster.ts';
+import { recognise, rosterChange, type RosterEntry } from '#shared/class/people/roster/roster.ts';
 
 /** The roster entries that appear in the uploaded list only in rows that are left out. */
 export function leaversOn(

@@ -2,14 +2,14 @@
  * Matches an upload with the stored roster where the two write a student differently. The server recognises only exact
  * identifiers and names, so a matched student is sent as the roster has them.
  */
-import { grouped } from '#shared/class/collections.ts';
+import { grouped } from '#shared/class/base/collections.ts';
 import {
   identifiersOf,
   recognise,
   rosterKeysOf,
   type RosterCorrection,
   type RosterEntry,
-} from '#shared/class/students/roster.ts';
+} from '#shared/class/people/roster/roster.ts';
 import { plainKey } from '#shared/engine/room/names.ts';
 import { unpadded } from './roster-numbers.ts';
 import { IDENTIFIER_FIELDS } from './roster-repeats.ts';

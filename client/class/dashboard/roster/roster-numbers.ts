@@ -1,5 +1,5 @@
 /** Recognises ids, also where a spreadsheet or a script has treated them as numbers. */
-import { identifierKey } from '#shared/class/students/roster.ts';
+import { identifierKey } from '#shared/class/people/roster/roster.ts';
 
 /** A number in scientific notation, such as 2.02401E+11. Without a point or a sign, as in 20E401, it may be a real id. */
 export const isScientific = (cell: string): boolean => /^\d([.,]\d+E\+?|E\+)\d+$/i.test(cell);

@@ -1,6 +1,6 @@
 /** Finds the rows of one student in a list that has a row for each enrolment. The order of the rows makes no difference. */
-import { grouped } from '#shared/class/collections.ts';
-import { identifierKey, sameStudent, fingerprint, type RosterEntry } from '#shared/class/students/roster.ts';
+import { grouped } from '#shared/class/base/collections.ts';
+import { identifierKey, sameStudent, fingerprint, type RosterEntry } from '#shared/class/people/roster/roster.ts';
 import { nameKey } from '#shared/engine/room/names.ts';
 import { isMail, isWords, type Cells } from './roster-columns.ts';
 

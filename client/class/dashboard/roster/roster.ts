@@ -1,7 +1,7 @@
 /** Reads the students from a pasted or exported roster. Every row is a student or a heading, or has a remark. */
-import { LONGEST_EMAIL, LONGEST_ID, type RosterEntry } from '#shared/class/students/roster.ts';
-import { grouped } from '#shared/class/collections.ts';
-import { LONGEST_SECTION } from '#shared/class/model/sections.ts';
+import { LONGEST_EMAIL, LONGEST_ID, type RosterEntry } from '#shared/class/people/roster/roster.ts';
+import { grouped } from '#shared/class/base/collections.ts';
+import { LONGEST_SECTION } from '#shared/class/base/sections.ts';
 import { LONGEST_NAME, MAX_NAMES, nameKey, tidyName, tidyText } from '#shared/engine/room/names.ts';
 import { familyName } from '../../model/by-name.ts';
 import {

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { LONGEST_SECTION, type Section } from '#shared/class/model/sections.ts';
+  import { LONGEST_SECTION, type Section } from '#shared/class/base/sections.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '#messages';
-  import type { RecordView } from '#shared/class/students/records.ts';
+  import type { RecordView } from '#shared/class/people/records/records.ts';
   import { sameName, tidyText } from '#shared/engine/room/names.ts';
   import SureButton from '#client/ui/parts/SureButton.svelte';
   import TextField from '#client/ui/parts/TextField.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Section } from '#shared/class/model/sections.ts';
+  import type { Section } from '#shared/class/base/sections.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import { ownSections } from '../../meetings/sections.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/model/people.ts';
+  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/base/people.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '#messages';
   import type { Credential } from '#client/platform/net/credentials.ts';

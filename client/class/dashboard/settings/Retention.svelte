@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { DELETING_DAYS, FOR_GOOD } from '#shared/class/state/games.ts';
+  import { DELETING_DAYS, FOR_GOOD } from '#shared/class/meetings/rooms/games.ts';
   import { m } from '#messages';
   import Choice from '#client/ui/parts/Choice.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';

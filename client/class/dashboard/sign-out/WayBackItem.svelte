@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/model/people.ts';
+  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/base/people.ts';
   import { refused } from '#shared/wire/refusal.ts';
   import { m } from '#messages';
   import { recallClassNote } from '#client/platform/net/class-notes.ts';

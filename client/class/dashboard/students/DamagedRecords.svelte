@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RecordId } from '#shared/class/model/people.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
   import type { DamagedRecord } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { RecordView } from '#shared/class/students/records.ts';
+  import type { RecordView } from '#shared/class/people/records/records.ts';
 
   export interface LinkCard {
     readonly student: RecordView;
@@ -8,7 +8,7 @@
 </script>
 
 <script lang="ts">
-  import { identifiersOf } from '#shared/class/students/roster.ts';
+  import { identifiersOf } from '#shared/class/people/roster/roster.ts';
   import { m } from '#messages';
   import { formatCode } from '#client/platform/net/credentials.ts';
   import QrCode from '#client/ui/parts/QrCode.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { WaitingAccountView } from '#shared/class/students/accounts.ts';
-  import type { RecordView } from '#shared/class/students/records.ts';
+  import type { WaitingAccountView } from '#shared/class/people/records/accounts.ts';
+  import type { RecordView } from '#shared/class/people/records/records.ts';
   import type { Requests } from '#shared/wire/schemas.ts';
   import { m } from '#messages';
   import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';

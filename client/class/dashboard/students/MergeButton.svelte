@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RecordView } from '#shared/class/students/records.ts';
+  import type { RecordView } from '#shared/class/people/records/records.ts';
   import { m } from '#messages';
 
   interface Props {

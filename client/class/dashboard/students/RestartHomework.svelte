@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RecordId } from '#shared/class/model/people.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '#messages';
   import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
-  import { clashesBetween, type MergeClash } from '#shared/class/students/adjustments.ts';
-  import type { RecordCommand } from '#shared/class/students/records.ts';
-  import type { RecordId } from '#shared/class/model/people.ts';
-  import { identifiersOf } from '#shared/class/students/roster.ts';
+  import { clashesBetween, type MergeClash } from '#shared/class/people/records/adjustments.ts';
+  import type { RecordCommand } from '#shared/class/people/records/records.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
+  import { identifiersOf } from '#shared/class/people/roster/roster.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '#messages';
   import type { Failure } from '#client/platform/net/retry-when-busy.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RecordId } from '#shared/class/model/people.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '#messages';
   import { inviteAddress, personalLink } from '#client/platform/net/invite-address.svelte.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { ClassSettings } from '#shared/class/parts/rooms.ts';
-  import type { LeftoverPolicy } from '#shared/class/model/people.ts';
-  import { isSizedToGroup } from '#shared/class/state/seating.ts';
+  import type { ClassSettings } from '#shared/class/meetings/rooms/rooms-part.ts';
+  import type { LeftoverPolicy } from '#shared/class/base/people.ts';
+  import { isSizedToGroup } from '#shared/class/meetings/rooms/seating.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, dashboardProtocols } from '../../model/class-protocols.ts';

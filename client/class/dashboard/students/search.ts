@@ -1,6 +1,6 @@
 /** Helps the instructor to find a record. It only suggests: the server alone decides who is who. */
-import type { RecordCommand, RecordView } from '#shared/class/students/records.ts';
-import { identifiersOf } from '#shared/class/students/roster.ts';
+import type { RecordCommand, RecordView } from '#shared/class/people/records/records.ts';
+import { identifiersOf } from '#shared/class/people/roster/roster.ts';
 import { plainKey, withoutNumber } from '#shared/engine/room/names.ts';
 import { m } from '#messages';
 import { studentRecordLabel } from '#client/ui/words/identities.ts';

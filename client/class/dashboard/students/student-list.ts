@@ -1,10 +1,10 @@
-import type { RecordId } from '#shared/class/model/people.ts';
-import type { RecordView } from '#shared/class/students/records.ts';
-import { seatsIn } from '#shared/class/state/seating.ts';
+import type { RecordId } from '#shared/class/base/people.ts';
+import type { RecordView } from '#shared/class/people/records/records.ts';
+import { seatsIn } from '#shared/class/meetings/rooms/seating.ts';
 import { hasSeats, type Outline } from '#shared/engine/game/outline.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
-import { grouped } from '#shared/class/collections.ts';
+import { grouped } from '#shared/class/base/collections.ts';
 import { plainKey } from '#shared/engine/room/names.ts';
 import { m } from '#messages';
 import { oncePerStudent, withIdentifier } from '#client/ui/words/identities.ts';
@@ -12,7 +12,7 @@ import { needsHelp, type PersonInRoom } from '../../rooms/people.ts';
 import { nameWords, roomWords } from '../../rooms/seat-options.ts';
 import { byName } from '../../model/by-name.ts';
 import { fitsSearch } from './search.ts';
-import { isGuest } from '#shared/class/state/sittings.ts';
+import { isGuest } from '#shared/class/meetings/sittings.ts';
 
 export interface StudentEntry {
   /** A student's pseudonym, or the record of someone who is absent. */

@@ -1,8 +1,8 @@
 /** Suggests the roster entry of a student who isn't on the roster. It is strict, because one press accepts a suggestion. */
-import { clashesBetween } from '#shared/class/students/adjustments.ts';
-import { indexRoster } from '#shared/class/students/identify.ts';
-import type { RecordView } from '#shared/class/students/records.ts';
-import { identifierKey, identifiersOf } from '#shared/class/students/roster.ts';
+import { clashesBetween } from '#shared/class/people/records/adjustments.ts';
+import { indexRoster } from '#shared/class/people/roster/identify.ts';
+import type { RecordView } from '#shared/class/people/records/records.ts';
+import { identifierKey, identifiersOf } from '#shared/class/people/roster/roster.ts';
 import { plainKey, withoutNumber } from '#shared/engine/room/names.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { searchWordsIn } from './search.ts';

@@ -1,4 +1,4 @@
-import { OWNER, type Teacher, type TeacherId, type TeamRole } from '#shared/class/model/team.ts';
+import { OWNER, type Teacher, type TeacherId, type TeamRole } from '#shared/class/people/team.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
 

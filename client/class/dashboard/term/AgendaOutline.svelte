@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { minutesOf, type MeetingStep } from '#shared/class/model/agenda.ts';
+  import { minutesOf, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import Markdown from '#client/ui/parts/markdown/Markdown.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MeetingKey } from '#shared/class/model/meetings.ts';
+  import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
   import type { AssignmentView, LessonAssignmentView } from '#shared/wire/class-view.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '#messages';
@@ -18,7 +18,7 @@
   import { attemptsCsv } from '../gradebook/attempts-csv.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { sectionFileSuffix, inSection } from '../../meetings/sections.ts';
-  import { isAssignmentOpen } from '#shared/class/state/assignments.ts';
+  import { isAssignmentOpen } from '#shared/class/homework/assignments.ts';
   import LaptopNote from '../../homework/LaptopNote.svelte';
   import MeetingSelect from '../../homework/MeetingSelect.svelte';
   import SectionDeadlines from '../../meetings/SectionDeadlines.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { DateChange } from '#shared/class/model/meetings.ts';
+  import type { DateChange } from '#shared/class/meetings/meeting.ts';
   import { localTime } from '#client/platform/browser/local-time.ts';
   import { m } from '#messages';
   import Dialog from '#client/ui/parts/Dialog.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { MeetingKey } from '#shared/class/model/meetings.ts';
-  import { digestOf } from '#shared/class/agenda-edits.ts';
+  import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
+  import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
   import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
   import { m } from '#messages';
   import { newId } from '#client/platform/net/new-id.ts';
@@ -28,7 +28,7 @@
   import TaughtAgendas from './TaughtAgendas.svelte';
   import { byName } from '../../model/by-name.ts';
   import LastMeeting from '../../results/LastMeeting.svelte';
-  import { withoutDebriefs } from '#shared/class/model/agenda.ts';
+  import { withoutDebriefs } from '#shared/class/meetings/agenda/agenda.ts';
 
   /** A meeting's agenda and, once it has begun, its attendance and results. */
   interface Props extends DashboardProps {

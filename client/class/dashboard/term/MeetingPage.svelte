@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { MeetingKey } from '#shared/class/model/meetings.ts';
-  import { findMeeting } from '#shared/class/state/meeting-list.ts';
+  import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
+  import { findMeeting } from '#shared/class/meetings/meeting-list.ts';
   import type { DebriefPosition } from '#shared/wire/debrief.ts';
   import { m } from '#messages';
   import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';

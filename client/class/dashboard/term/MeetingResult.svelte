@@ -5,7 +5,7 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import Meter from '../../results/Meter.svelte';
   import type { MeanUnderstanding } from './results.ts';
-  import { classNeeds } from '#shared/class/marks/class-needs.ts';
+  import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
   import { offeredProtocols } from '#client/protocol.ts';
 
   interface Props extends DashboardProps {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Sitting } from '#shared/class/model/sections.ts';
+  import type { Sitting } from '#shared/class/base/sections.ts';
   import { withBase } from '#client/platform/browser/base.ts';
   import { m } from '#messages';
   import { sittingWords } from '#client/ui/words/gradebook.ts';
@@ -14,8 +14,8 @@
   import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
   import { sittingAttendance, understandingAt } from './results.ts';
   import { recapPath } from '../../meetings/recap-path.ts';
-  import { minutesOf, momentsOfStep } from '#shared/class/model/agenda.ts';
-  import { isOnlyPlay } from '#shared/class/model/step-traits.ts';
+  import { minutesOf, momentsOfStep } from '#shared/class/meetings/agenda/agenda.ts';
+  import { isOnlyPlay } from '#shared/class/meetings/agenda/step-traits.ts';
 
   /** The Teach tab between two meetings: how the last one went, its homework, and the way to start the next. */
   let { model, view, sitting, access }: DashboardProps & { sitting: Sitting; access: Snippet } = $props();

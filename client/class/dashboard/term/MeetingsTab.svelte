@@ -5,8 +5,8 @@
 
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { MeetingKey } from '#shared/class/model/meetings.ts';
-  import { minutesOf } from '#shared/class/model/agenda.ts';
+  import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
+  import { minutesOf } from '#shared/class/meetings/agenda/agenda.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import type { DebriefPosition } from '#shared/wire/debrief.ts';
   import { m } from '#messages';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { LONGEST_TOPIC } from '#shared/class/model/meetings.ts';
+  import { LONGEST_TOPIC } from '#shared/class/meetings/meeting.ts';
   import { m } from '#messages';
   import LimitedField from '#client/ui/parts/LimitedField.svelte';
 

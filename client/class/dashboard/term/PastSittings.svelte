@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Section } from '#shared/class/model/sections.ts';
+  import type { Section } from '#shared/class/base/sections.ts';
   import { m } from '#messages';
   import { dateWords } from '#client/ui/words/dates.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';

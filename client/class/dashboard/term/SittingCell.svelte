@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Gradebook } from '#shared/class/marks/gradebook.ts';
-  import type { MeetingSummary } from '#shared/class/model/meetings.ts';
-  import type { Sitting } from '#shared/class/model/sections.ts';
+  import type { MeetingSummary } from '#shared/class/meetings/meeting.ts';
+  import type { Sitting } from '#shared/class/base/sections.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import { dayWords } from '#client/ui/words/dates.ts';

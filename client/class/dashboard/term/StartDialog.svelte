@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Section, Sitting } from '#shared/class/model/sections.ts';
+  import type { Section, Sitting } from '#shared/class/base/sections.ts';
   import { m } from '#messages';
   import Dialog from '#client/ui/parts/Dialog.svelte';
   import { currentSittingWords, sittingWords } from '#client/ui/words/gradebook.ts';
@@ -8,10 +8,10 @@
   import { ownSections } from '../../meetings/sections.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
   import { meetingSections, sittingStatusOf } from '../../meetings/term.ts';
-  import type { MeetingSummary } from '#shared/class/model/meetings.ts';
+  import type { MeetingSummary } from '#shared/class/meetings/meeting.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import WhatCounts from '../../rooms/WhatCounts.svelte';
-  import { positionIn } from '#shared/class/state/meeting-list.ts';
+  import { positionIn } from '#shared/class/meetings/meeting-list.ts';
 
   /** Confirms the start of a meeting: says what it would end, and asks which section is meeting if `section` is undefined. */
   interface Props extends DashboardProps {

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { MeetingKey, MeetingSummary } from '#shared/class/model/meetings.ts';
-  import type { Section } from '#shared/class/model/sections.ts';
-  import { findMeeting } from '#shared/class/state/meeting-list.ts';
+  import type { MeetingKey, MeetingSummary } from '#shared/class/meetings/meeting.ts';
+  import type { Section } from '#shared/class/base/sections.ts';
+  import { findMeeting } from '#shared/class/meetings/meeting-list.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { oneAtATime } from '#shared/host/base/one-at-a-time.ts';
   import { m } from '#messages';

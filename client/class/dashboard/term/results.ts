@@ -1,6 +1,6 @@
 /** Sums up a meeting from the gradebook, so that the two tabs can't disagree. */
 import { cellOf, type Cell, type Gradebook } from '#shared/class/marks/gradebook.ts';
-import type { Sitting } from '#shared/class/model/sections.ts';
+import type { Sitting } from '#shared/class/base/sections.ts';
 import { inSection } from '../../meetings/sections.ts';
 import { attendedMeeting, columnOf, joinedAfter } from '../gradebook/attendance.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Gradebook } from '#shared/class/marks/gradebook.ts';
-  import { LONGEST_COLUMN_TITLE, type ColumnId } from '#shared/class/model/marks.ts';
-  import type { RecordId } from '#shared/class/model/people.ts';
+  import { LONGEST_COLUMN_TITLE, type ColumnId } from '#shared/class/evidence/mark-pair.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
   import { tidyText } from '#shared/engine/room/names.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { offerApproval } from '../../model/just-marked.svelte.ts';

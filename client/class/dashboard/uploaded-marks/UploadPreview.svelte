@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { RecordId } from '#shared/class/model/people.ts';
-  import type { RecordView } from '#shared/class/students/records.ts';
-  import { identifiersOf } from '#shared/class/students/roster.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
+  import type { RecordView } from '#shared/class/people/records/records.ts';
+  import { identifiersOf } from '#shared/class/people/roster/roster.ts';
   import { m } from '#messages';
   import { withIdentifier } from '#client/ui/words/identities.ts';
   import { byName } from '../../model/by-name.ts';

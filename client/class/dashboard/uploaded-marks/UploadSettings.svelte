@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Gradebook, UploadedColumn } from '#shared/class/marks/gradebook.ts';
-  import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '#shared/class/model/marks.ts';
-  import type { UploadCommand } from '#shared/class/students/uploaded-marks.ts';
+  import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '#shared/class/evidence/mark-pair.ts';
+  import type { UploadCommand } from '#shared/class/marks/uploaded-marks.ts';
   import { tidyText } from '#shared/engine/room/names.ts';
   import { decimalIn } from '#shared/engine/room/typed-text.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';

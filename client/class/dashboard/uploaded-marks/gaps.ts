@@ -1,5 +1,5 @@
 /** The students for whom a sheet has no number. Only the instructor knows whether they missed the work or were let off. */
-import { grouped } from '#shared/class/collections.ts';
+import { grouped } from '#shared/class/base/collections.ts';
 import type { Cell, GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { plainText } from '#shared/engine/room/typed-text.ts';
 import { missingMarkKind } from './marks-sheet.ts';

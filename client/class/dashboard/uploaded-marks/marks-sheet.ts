@@ -1,6 +1,6 @@
 /** Reads a sheet of marks: whom each row names, and their points. Rows and names are read as in a roster. */
-import { HIGHEST_BONUS } from '#shared/class/model/marks.ts';
-import { percentOf } from '#shared/class/students/uploaded-marks.ts';
+import { HIGHEST_BONUS } from '#shared/class/evidence/mark-pair.ts';
+import { percentOf } from '#shared/class/marks/uploaded-marks.ts';
 import { decimalIn, plainText } from '#shared/engine/room/typed-text.ts';
 import {
   findHeadingRow,

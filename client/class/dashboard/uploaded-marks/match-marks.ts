@@ -1,9 +1,9 @@
 /** Finds the student for each row of a sheet of marks. Where it could be the wrong one, the instructor has to choose. */
-import { grouped } from '#shared/class/collections.ts';
-import type { RecordId } from '#shared/class/model/people.ts';
-import { looseKeys } from '#shared/class/students/identify.ts';
-import type { RecordView } from '#shared/class/students/records.ts';
-import { identifierKey, IDENTIFIERS, identifiersOf } from '#shared/class/students/roster.ts';
+import { grouped } from '#shared/class/base/collections.ts';
+import type { RecordId } from '#shared/class/base/people.ts';
+import { looseKeys } from '#shared/class/people/roster/identify.ts';
+import type { RecordView } from '#shared/class/people/records/records.ts';
+import { identifierKey, IDENTIFIERS, identifiersOf } from '#shared/class/people/roster/roster.ts';
 import { nameKey, withoutNumber } from '#shared/engine/room/names.ts';
 import { unpadded } from '../roster/roster-numbers.ts';
 import { TEST_STUDENT, type RosterLine } from '../roster/roster.ts';

@@ -6,14 +6,14 @@ import {
   type GradebookRow,
   type UploadedColumn,
 } from '#shared/class/marks/gradebook.ts';
-import { HIGHEST_BONUS } from '#shared/class/model/marks.ts';
+import { HIGHEST_BONUS } from '#shared/class/evidence/mark-pair.ts';
 import {
   percentOf,
   inferPoints,
   withBonus,
   type Bonus,
   type UploadedMark,
-} from '#shared/class/students/uploaded-marks.ts';
+} from '#shared/class/marks/uploaded-marks.ts';
 import { missingMarksIn, type MissingMarks, type MissingMarkChoice } from './gaps.ts';
 import { isUsableMark, type ParsedScore } from './marks-sheet.ts';
 import type { MarkMatch } from './match-marks.ts';

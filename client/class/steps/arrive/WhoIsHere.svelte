@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { grouped } from '#shared/class/collections.ts';
+  import { grouped } from '#shared/class/base/collections.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { withBase } from '#client/platform/browser/base.ts';
   import { m } from '#messages';

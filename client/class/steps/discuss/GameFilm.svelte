@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { FilmView, Origin } from '#shared/class/model/discussion.ts';
+  import type { FilmView, Origin } from '#shared/class/meetings/discussion/discussion.ts';
   import { m } from '#messages';
   import Later from '#client/ui/parts/Later.svelte';
   import type { ClassModel } from '../../model/class-model.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Origin } from '#shared/class/model/discussion.ts';
+  import type { Origin } from '#shared/class/meetings/discussion/discussion.ts';
   import { playableProtocols } from '#client/protocol.ts';
   import type { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
   import PutRight from '#client/replay/viewer/PutRight.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { FilmView, Origin } from '#shared/class/model/discussion.ts';
-  import { isFromMarch } from '#shared/class/questions/discussion-views.ts';
+  import type { FilmView, Origin } from '#shared/class/meetings/discussion/discussion.ts';
+  import { isFromMarch } from '#shared/class/meetings/discussion/discussion-views.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { openClassGame } from '../../model/open-class-game.ts';
   import DawnFilm from '#client/game/dawn/DawnFilm.svelte';

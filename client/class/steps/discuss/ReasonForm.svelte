@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { REASON_LIMITS, reasonLength, tidyReason } from '#shared/class/model/reasons.ts';
+  import { REASON_LIMITS, reasonLength, tidyReason } from '#shared/class/meetings/discussion/reason.ts';
   import { tabStorage } from '#client/platform/browser/storage.ts';
   import { m } from '#messages';
   import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { PosedClassQuestion } from '#shared/class/model/questions.ts';
-  import type { ListedReason } from '#shared/class/model/reasons.ts';
+  import type { PosedClassQuestion } from '#shared/class/base/questions.ts';
+  import type { ListedReason } from '#shared/class/meetings/discussion/reason.ts';
   import { optionLabel } from '#client/learning/questions/words.ts';
   import { m } from '#messages';
   import type { Failure } from '#client/platform/net/retry-when-busy.ts';

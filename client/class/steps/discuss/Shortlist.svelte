@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { highlightedIn, type ShortlistEntry } from '#shared/class/questions/discussion-views.ts';
+  import { highlightedIn, type ShortlistEntry } from '#shared/class/meetings/discussion/discussion-views.ts';
   import { isPlayable } from '#shared/full-protocol.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
@@ -21,7 +21,7 @@
   import StepLayout from '../../rooms/StepLayout.svelte';
   import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
-  import { momentsOfStep } from '#shared/class/model/agenda.ts';
+  import { momentsOfStep } from '#shared/class/meetings/agenda/agenda.ts';
 
   interface Props extends DashboardProps {
     protocol: ClassPageProtocol;

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { VoteTally } from '#shared/class/model/discussion.ts';
-  import { isOwn, type ClassQuestion, type PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import type { VoteTally } from '#shared/class/meetings/discussion/discussion.ts';
+  import { isOwn, type ClassQuestion, type PosedClassQuestion } from '#shared/class/base/questions.ts';
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { offeredProtocols } from '#client/protocol.ts';

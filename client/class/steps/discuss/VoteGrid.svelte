@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DiscussionNotes } from '#shared/class/questions/discussion-views.ts';
+  import type { DiscussionNotes } from '#shared/class/meetings/discussion/discussion-views.ts';
   import type { DashboardView, Student } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import { offeredProtocols } from '#client/protocol.ts';

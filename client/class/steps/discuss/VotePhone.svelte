@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { commonestWrongOption, votingRoundOf } from '#shared/class/state/discussion.ts';
-  import type { StudentDiscussion } from '#shared/class/questions/discussion-views.ts';
+  import { commonestWrongOption, votingRoundOf } from '#shared/class/meetings/discussion/open-discussion.ts';
+  import type { StudentDiscussion } from '#shared/class/meetings/discussion/discussion-views.ts';
   import { m } from '#messages';
   import AnswersInView from '#client/learning/questions/AnswersInView.svelte';
   import PositionAndOptions from '#client/learning/questions/PositionAndOptions.svelte';

@@ -1,9 +1,13 @@
 <script lang="ts">
-  import type { ClassCommand } from '#shared/class/model/class.ts';
-  import { isOwn } from '#shared/class/model/questions.ts';
-  import { commonestWrongOption, votingRoundOf, tallyVotes } from '#shared/class/state/discussion.ts';
-  import type { DashboardDiscussion } from '#shared/class/questions/discussion-views.ts';
-  import { currentTraits } from '#shared/class/model/step-traits.ts';
+  import type { ClassCommand } from '#shared/class/base/class.ts';
+  import { isOwn } from '#shared/class/base/questions.ts';
+  import {
+    commonestWrongOption,
+    votingRoundOf,
+    tallyVotes,
+  } from '#shared/class/meetings/discussion/open-discussion.ts';
+  import type { DashboardDiscussion } from '#shared/class/meetings/discussion/discussion-views.ts';
+  import { currentTraits } from '#shared/class/meetings/agenda/step-traits.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { m } from '#messages';

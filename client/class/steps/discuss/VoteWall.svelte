@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { isOwn } from '#shared/class/model/questions.ts';
-  import { commonestWrongOption } from '#shared/class/state/discussion.ts';
+  import { isOwn } from '#shared/class/base/questions.ts';
+  import { commonestWrongOption } from '#shared/class/meetings/discussion/open-discussion.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import { offeredProtocols } from '#client/protocol.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { WholeTable } from '#shared/class/model/discussion.ts';
-  import { isOwn, type PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import type { WholeTable } from '#shared/class/meetings/discussion/discussion.ts';
+  import { isOwn, type PosedClassQuestion } from '#shared/class/base/questions.ts';
   import { presenterOf } from '#client/learning/questions/words.ts';
   import { m } from '#messages';
   import { offeredProtocols } from '#client/protocol.ts';

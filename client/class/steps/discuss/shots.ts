@@ -1,4 +1,4 @@
-import type { FilmView, Origin, FilmShot } from '#shared/class/model/discussion.ts';
+import type { FilmView, Origin, FilmShot } from '#shared/class/meetings/discussion/discussion.ts';
 import { isAcceptor } from '#shared/engine/game/seats.ts';
 import { trailsOf } from '#shared/engine/replay/letter-trails.ts';
 import type { SessionIndex } from '#shared/engine/replay/session-index.ts';

@@ -1,7 +1,7 @@
 /** Each student's votes in the meeting, and their reasons. The view lacks them, so they are fetched while the caller is mounted. */
-import type { DashboardDiscussion, DiscussionNotes } from '#shared/class/questions/discussion-views.ts';
-import type { ListedReason } from '#shared/class/model/reasons.ts';
-import { votingRoundOf } from '#shared/class/state/discussion.ts';
+import type { DashboardDiscussion, DiscussionNotes } from '#shared/class/meetings/discussion/discussion-views.ts';
+import type { ListedReason } from '#shared/class/meetings/discussion/reason.ts';
+import { votingRoundOf } from '#shared/class/meetings/discussion/open-discussion.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';

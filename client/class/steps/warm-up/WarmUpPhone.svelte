@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { PuzzleReport } from '#shared/class/model/puzzle-attempts.ts';
-  import type { OwnWarmUp } from '#shared/class/steps/warm-up.ts';
+  import type { PuzzleReport } from '#shared/class/meetings/steps/puzzle-attempts.ts';
+  import type { OwnWarmUp } from '#shared/class/meetings/steps/warm-up.ts';
   import type { Outline } from '#shared/engine/game/outline.ts';
   import { extraPuzzles, type PuzzleId } from '#shared/learning/puzzles/puzzles.ts';
   import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';

@@ -1,5 +1,5 @@
 /** Works out from a finished night's record what each player did. */
-import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
+import { actingSeatOf } from '#shared/class/marks/games/acts-spreadsheet.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { judge } from '#shared/engine/judge/judge.ts';
 import { causesIn, seqsOf } from '#shared/engine/replay/diagnosis.ts';

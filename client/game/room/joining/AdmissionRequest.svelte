@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte';
-  import type { SelfIdentification } from '#shared/class/students/identify.ts';
+  import type { SelfIdentification } from '#shared/class/people/roster/identify.ts';
   import { refused } from '#shared/wire/refusal.ts';
   import { CLAIM_EXPIRY_MS } from '#shared/wire/wire.ts';
   import { m } from '#messages';

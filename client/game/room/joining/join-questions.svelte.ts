@@ -1,5 +1,5 @@
 /** The questions that the server may ask before it lets somebody in, and the answers given so far. */
-import type { SelfIdentification } from '#shared/class/students/identify.ts';
+import type { SelfIdentification } from '#shared/class/people/roster/identify.ts';
 import type { Failure } from '#client/platform/net/retry-when-busy.ts';
 
 const QUESTIONS = ['which-student', 'name-taken', 'ask-host'] as const;

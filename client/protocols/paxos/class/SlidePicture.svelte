@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Slide } from '#shared/class/model/agenda.ts';
+  import type { Slide } from '#shared/class/meetings/agenda/agenda.ts';
   import { PAXOS_PLAN } from '#shared/protocols/paxos/puzzles/plan.ts';
   import { movesNamed, positionsOf } from '#shared/protocols/paxos/puzzles/moves.ts';
   import type { Setup } from '#shared/protocols/paxos/puzzles/position.ts';

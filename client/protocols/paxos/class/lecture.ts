@@ -1,4 +1,4 @@
-import type { MeetingStep } from '#shared/class/model/agenda.ts';
+import type { MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { quorumOf } from '#shared/engine/game/seats.ts';
 import type { Lecture, MeetingTheme } from '#client/class/model/protocol-parts.ts';
 import { m } from '#messages';

@@ -1,6 +1,6 @@
 /** A meeting on Multi-Paxos, for a class that knows Paxos. It follows section 3 of Paxos Made Simple. */
-import type { MeetingStep } from '#shared/class/model/agenda.ts';
-import type { OwnQuestion } from '#shared/class/model/questions.ts';
+import type { MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
+import type { OwnQuestion } from '#shared/class/base/questions.ts';
 import type { Concept } from '#shared/protocols/paxos/questions/concepts.ts';
 import type { TeachingNotes, MeetingTheme } from '#client/class/model/protocol-parts.ts';
 import { m } from '#messages';

@@ -23,7 +23,7 @@ import {
   type GameStatus,
 } from '#client/class/model/protocol-parts.ts';
 import type { JudgedEvent } from '#shared/protocols/paxos/judged-event.ts';
-import { decisionOfMove } from '#shared/class/marks/open-mistake.ts';
+import { decisionOfMove } from '#shared/class/meetings/open-mistake.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
 
 /** This many ballot numbers without a vote count as a duel. The limit is at least the number of officers plus one. */

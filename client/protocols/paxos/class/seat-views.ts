@@ -1,5 +1,5 @@
 /** Tracks each seat's view of a watched game, and the seat's progress in the lesson. */
-import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
+import { actingSeatOf } from '#shared/class/marks/games/acts-spreadsheet.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
 import { redactForPlayer, type RedactionContext } from '#shared/protocols/paxos/play/redact.ts';

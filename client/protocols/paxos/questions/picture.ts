@@ -1,4 +1,4 @@
-import type { PlayerSnapshot, MoveSource } from '#shared/class/model/evidence.ts';
+import type { PlayerSnapshot, MoveSource } from '#shared/class/evidence/evidence.ts';
 import { replyFits, toReply } from '#shared/protocols/paxos/answer.ts';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '#shared/engine/game/seats.ts';

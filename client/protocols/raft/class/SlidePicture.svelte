@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Slide } from '#shared/class/model/agenda.ts';
+  import type { Slide } from '#shared/class/meetings/agenda/agenda.ts';
   import { game } from '#shared/protocols/raft/moves.ts';
   import { UNLIMITED_RAFT } from '#shared/protocols/raft/questions/question.ts';
   import SlideBoard from '#client/learning/puzzles/SlideBoard.svelte';

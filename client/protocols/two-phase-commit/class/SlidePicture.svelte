@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Slide } from '#shared/class/model/agenda.ts';
+  import type { Slide } from '#shared/class/meetings/agenda/agenda.ts';
   import { GAME, type Challenge } from '#shared/protocols/two-phase-commit/puzzles/position.ts';
   import { m } from '#messages';
   import SlideBoard from '#client/learning/puzzles/SlideBoard.svelte';

@@ -15,7 +15,7 @@ import { newView, viewEvent, type PlayerView } from '#shared/protocols/two-phase
 import type { GameReader, GameStatus, SeatTask } from '#client/class/model/protocol-parts.ts';
 import { m } from '#messages';
 import { stateWords } from '../words.ts';
-import { decisionOfMove } from '#shared/class/marks/open-mistake.ts';
+import { decisionOfMove } from '#shared/class/meetings/open-mistake.ts';
 
 export interface TwoPhaseReading extends GameStatus {
   readonly result: Outcome;

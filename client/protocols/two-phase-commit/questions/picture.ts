@@ -1,4 +1,4 @@
-import type { PlayerSnapshot, MoveSource } from '#shared/class/model/evidence.ts';
+import type { PlayerSnapshot, MoveSource } from '#shared/class/evidence/evidence.ts';
 import type { PlayerCommand } from '#shared/protocols/two-phase-commit/events.ts';
 import type { LetterKind, Notebook, NotebookState } from '#shared/protocols/two-phase-commit/letters.ts';
 import { outline } from '#shared/protocols/two-phase-commit/outline.ts';

@@ -15,7 +15,7 @@ import { accountOf } from '../account/account.ts';
 import { analyseGame } from '../account/ballots.ts';
 import { dawnSummaryOf } from '../account/dawn.ts';
 import type { Table } from '../table/table.ts';
-import type { DiscussionSource, MoveInGame } from '#shared/class/teaching-part.ts';
+import type { DiscussionSource, MoveInGame } from '#shared/class/evidence/teaching.ts';
 
 export const paxosDiscussion: DiscussionSource<QuestionedMove, GameEvent, GameHeader, Verdict> = {
   turnsIn,

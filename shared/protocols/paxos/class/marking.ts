@@ -13,7 +13,7 @@ import { isRequest, type Letter, type Request } from '../letters.ts';
 import { ruleCauseOf, type RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
 import { isProposer, type Seat } from '#shared/engine/game/seats.ts';
-import type { Decisions, MoveMarker, TestedConcept } from '#shared/class/teaching-part.ts';
+import type { Decisions, MoveMarker, TestedConcept } from '#shared/class/evidence/teaching.ts';
 
 export const paxosMarking: MoveMarker<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
   moveIn,

@@ -1,4 +1,4 @@
-import type { MoveCsvColumns, StudentSimulator } from '#shared/class/teaching-part.ts';
+import type { MoveCsvColumns, StudentSimulator } from '#shared/class/evidence/teaching.ts';
 import { isAcceptor } from '#shared/engine/game/seats.ts';
 import { isMistake } from '#shared/engine/game/verdict.ts';
 import { isRequest } from '../letters.ts';

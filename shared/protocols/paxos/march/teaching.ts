@@ -1,5 +1,5 @@
 /** The march in a class. Each fort is marked and discussed as the game of Paxos that it is. */
-import type { MoveCsvColumns, StudentSimulator, InstanceSplitter } from '#shared/class/teaching-part.ts';
+import type { MoveCsvColumns, StudentSimulator, InstanceSplitter } from '#shared/class/evidence/teaching.ts';
 import type { HelpReceived } from '#shared/engine/room/events.ts';
 import { teaching as paxos } from '../class/teaching.ts';
 import type { GameEvent } from '../play/events.ts';

@@ -12,8 +12,8 @@ import { recallOwnClass, rememberOwnClass, useReplacementToken } from '#client/p
 import OwnLink from '#client/class/dashboard/settings/OwnLink.svelte';
 import RosterCard from '#client/class/dashboard/roster/RosterCard.svelte';
 import WallCode from '#client/class/projector/WallCode.svelte';
-import { withRoster } from '#shared/class/students/identify.ts';
-import { rosterEffect } from '#shared/class/students/roster-effect.ts';
+import { withRoster } from '#shared/class/people/roster/identify.ts';
+import { rosterEffect } from '#shared/class/people/roster/roster-effect.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { deskView, fakeModel, STUDENTS, student } from '../../support/dashboard.ts';
 import { listed } from '../../../support/listed.ts';

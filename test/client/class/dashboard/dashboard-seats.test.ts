@@ -4,7 +4,7 @@ import { cleanup, fireEvent, render, screen, waitFor, within } from '../../suppo
 import { afterEach, expect, test } from 'vitest';
 import { movesFor, presenceWords } from '#client/class/rooms/seat-options.ts';
 import StudentsTab from '#client/class/dashboard/students/StudentsTab.svelte';
-import type { RecordView } from '#shared/class/students/records.ts';
+import type { RecordView } from '#shared/class/people/records/records.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { deskView, fakeModel, OTHER, ROOM, student, STUDENTS } from '../../support/dashboard.ts';

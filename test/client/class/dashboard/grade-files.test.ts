@@ -9,7 +9,7 @@ import { gradeFile, type GradeFileOptions } from '#client/class/dashboard/gradeb
 import type { ColumnRole } from '#client/class/dashboard/roster/roster-columns.ts';
 import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
 import type { Gradebook, GradebookRow } from '#shared/class/marks/gradebook.ts';
-import { marksOf } from '#shared/class/marks/marks.ts';
+import { marksOf } from '#shared/class/evidence/work-marks.ts';
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { isInstalled } from '../../../../tools/programs.ts';

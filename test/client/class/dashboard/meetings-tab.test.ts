@@ -11,9 +11,9 @@ import {
   storedEdits,
 } from '#client/class/model/unsaved-agenda.ts';
 import paxos from '#client/protocols/paxos/index.ts';
-import { decideClass, evolveClass, NO_CLASS } from '#shared/class/class.ts';
-import { BATTLE_AGENDAS, minutesOf, newAgenda, AGENDAS, withIds } from '#shared/class/model/agenda.ts';
-import { findMeeting, meetingsIn, meetingSummaries } from '#shared/class/state/meeting-list.ts';
+import { decideClass, evolveClass, NO_CLASS } from '#shared/class/whole/class.ts';
+import { BATTLE_AGENDAS, minutesOf, newAgenda, AGENDAS, withIds } from '#shared/class/meetings/agenda/agenda.ts';
+import { findMeeting, meetingsIn, meetingSummaries } from '#shared/class/meetings/meeting-list.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { meetingView } from '#shared/wire/meeting-view.ts';
 import { CLASS_DEFAULTS } from '../../../support/class-state.ts';

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, waitFor } from '../../support/rende
 import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import TeachTab from '#client/class/dashboard/agenda/TeachTab.svelte';
-import { BATTLE_AGENDAS, AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
+import { BATTLE_AGENDAS, AGENDAS, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { deskView, fakeModel, student } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';

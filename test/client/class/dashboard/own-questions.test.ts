@@ -10,11 +10,11 @@ import { BLANK_QUESTION } from '#client/learning/questions/question-draft.ts';
 import QuestionForm from '#client/learning/questions/QuestionForm.svelte';
 import { splitText } from '#client/learning/questions/words.ts';
 import { agendaFormFaultWords, agendaFaultWords } from '#client/ui/words/agenda-faults.ts';
-import { faultInAgenda } from '#shared/class/agenda-file.ts';
-import { keyOwnQuestion, type OwnQuestion } from '#shared/class/model/questions.ts';
-import { NO_WORK } from '#shared/class/model/evidence.ts';
-import { ticketMarks } from '#shared/class/marks/marks.ts';
-import { ownQuestionSchema } from '#shared/class/steps/step-rules.ts';
+import { faultInAgenda } from '#shared/class/material/agenda-file.ts';
+import { keyOwnQuestion, type OwnQuestion } from '#shared/class/base/questions.ts';
+import { NO_WORK } from '#shared/class/evidence/evidence.ts';
+import { ticketMarks } from '#shared/class/evidence/work-marks.ts';
+import { ownQuestionSchema } from '#shared/class/meetings/steps/step-rules.ts';
 
 afterEach(cleanup);
 

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, within } from '../../support/render
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import AgendaBar from '#client/class/dashboard/agenda/AgendaBar.svelte';
 import { firstDebriefCursor } from '#client/platform/net/debrief-follow.svelte.ts';
-import { AGENDAS, SLIDES, type AgendaView, type MeetingStep } from '#shared/class/model/agenda.ts';
+import { AGENDAS, SLIDES, type AgendaView, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { deskView, fakeModel, ROOM } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 

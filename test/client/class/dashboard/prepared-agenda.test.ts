@@ -8,7 +8,7 @@ import SlidePicture from '#client/protocols/paxos/class/SlidePicture.svelte';
 import CommitPicture from '#client/protocols/two-phase-commit/class/SlidePicture.svelte';
 import { lecture as commitLecture } from '#client/protocols/two-phase-commit/class/lecture.ts';
 import { attendanceOf, rollOf } from '#client/ui/words/identities.ts';
-import { AGENDAS, SLIDES, type MeetingStep } from '#shared/class/model/agenda.ts';
+import { AGENDAS, SLIDES, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { deskView, fakeModel, student } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 

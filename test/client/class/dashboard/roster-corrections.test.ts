@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { correctionsTo } from '#client/class/dashboard/roster/roster-corrections.ts';
 import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
-import { correctedRoster, rosterChange } from '#shared/class/students/roster.ts';
+import { correctedRoster, rosterChange } from '#shared/class/people/roster/roster.ts';
 
 const GITHUB = 'identifier,github_username,github_id,name\n';
 const entry = ([name, id = null, email = null]) => ({ name, id, email, username: null });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { groupingOf } from '#client/class/dashboard/roster/roster-groups.ts';
 import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
-import { sectionIn } from '#shared/class/students/roster.ts';
+import { sectionIn } from '#shared/class/people/roster/roster.ts';
 
 const fileOf = (cells) => `Name,ID,Section\n${cells.map((cell, i) => `Ann Wu,${5001 + i},"${cell}"`).join('\n')}`;
 const read = (text, ticked = [], roster = [], picks = []) =>

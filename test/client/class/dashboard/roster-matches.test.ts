@@ -4,7 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import { matchedWith } from '#client/class/dashboard/roster/roster-matches.ts';
 import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
 import RosterCard from '#client/class/dashboard/roster/RosterCard.svelte';
-import { correctedRoster, identifiersOf, rosterChange } from '#shared/class/students/roster.ts';
+import { correctedRoster, identifiersOf, rosterChange } from '#shared/class/people/roster/roster.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 
 const GITHUB = 'identifier,github_username,github_id,name\n';

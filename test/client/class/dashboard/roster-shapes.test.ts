@@ -1,7 +1,7 @@
 /** Rosters as schools export and people type them. Each must give the same students as a clean list. */
 import { describe, expect, test } from 'vitest';
 import { parseRoster, type Roster } from '#client/class/dashboard/roster/roster.ts';
-import { rosterChange } from '#shared/class/students/roster.ts';
+import { rosterChange } from '#shared/class/people/roster/roster.ts';
 
 const summary = ({ students }: Roster): string =>
   students

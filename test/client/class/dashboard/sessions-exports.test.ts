@@ -5,7 +5,7 @@ import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { actRowsCsv } from '#client/class/dashboard/games/acts-csv.ts';
 import { actsCsv, gameFileName, gamesZip, type ExportedGame } from '#client/class/dashboard/games/exports.ts';
 import type { StudentsByAlias } from '#client/class/dashboard/gradebook/students.ts';
-import { actRows, type ActRow } from '#shared/class/marks/acts-spreadsheet.ts';
+import { actRows, type ActRow } from '#shared/class/marks/games/acts-spreadsheet.ts';
 import { writeRecord } from '#shared/engine/game/record.ts';
 import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { headerFor, newPlay, playWithBots } from '../../../support/play.ts';

@@ -6,8 +6,8 @@ import AssignmentDialog from '#client/class/dashboard/term/AssignmentDialog.svel
 import RosterCard from '#client/class/dashboard/roster/RosterCard.svelte';
 import StudentDialog from '#client/class/dashboard/students/StudentDialog.svelte';
 import Gradebook from '#client/class/dashboard/gradebook/Gradebook.svelte';
-import { marksOf } from '#shared/class/marks/marks.ts';
-import { changeAdjustment, conflictsOf } from '#shared/class/students/adjustments.ts';
+import { marksOf } from '#shared/class/evidence/work-marks.ts';
+import { changeAdjustment, conflictsOf } from '#shared/class/people/records/adjustments.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { PAXOS_QUESTIONS } from '../../../support/class-state.ts';

@@ -9,7 +9,7 @@ import { mergeSuggester } from '#client/class/dashboard/students/suggested-merge
 import { roomWithNames, rosterNames, withRosterNames } from '#client/class/model/roster-names.ts';
 import StudentDialog from '#client/class/dashboard/students/StudentDialog.svelte';
 import StudentsTab from '#client/class/dashboard/students/StudentsTab.svelte';
-import type { RecordView } from '#shared/class/students/records.ts';
+import type { RecordView } from '#shared/class/people/records/records.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { listed } from '../../../support/listed.ts';
 import { deskView, fakeModel, student } from '../../support/dashboard.ts';

@@ -7,7 +7,7 @@ import { lectureFor, nearestAgenda } from '#client/class/meetings/meeting-list.t
 import { stepNotesOf } from '#client/class/steps/table.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { materialSchema } from '#shared/class/material/schema.ts';
-import { minutesOf } from '#shared/class/model/agenda.ts';
+import { minutesOf } from '#shared/class/meetings/agenda/agenda.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { conceptsOf } from '#shared/learning/questions/concepts.ts';

@@ -5,12 +5,12 @@ import LastMeeting from '#client/class/results/LastMeeting.svelte';
 import { setHiddenOnScreen } from '#client/class/model/hidden.svelte.ts';
 import ClassConcepts from '#client/class/results/ClassConcepts.svelte';
 import { runningMistakes } from '#client/class/rooms/people.ts';
-import { AGENDAS, BATTLE_AGENDAS, minutesOf, withIds } from '#shared/class/model/agenda.ts';
+import { AGENDAS, BATTLE_AGENDAS, minutesOf, withIds } from '#shared/class/meetings/agenda/agenda.ts';
 import { agenda } from '../../support/agenda.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { paxos } from '../../support/class-protocols.ts';
 import { withOpeningDiscussions } from '#client/class/results/opening-discussions.ts';
-import { suggestedAgenda } from '#shared/class/parts/agenda.ts';
+import { suggestedAgenda } from '#shared/class/meetings/agenda/agenda-part.ts';
 
 afterEach(() => {
   cleanup();

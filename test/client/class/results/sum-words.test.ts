@@ -9,7 +9,7 @@ import {
   masterySum,
   shareSum,
   tasksSum,
-} from '#shared/class/marks/mark-sums.ts';
+} from '#shared/class/evidence/mark-sums.ts';
 
 function valueOf(term) {
   const fraction = /^\((\d+) − (\d+) × ⅓\) ÷ (\d+)$/.exec(term);

@@ -6,7 +6,7 @@ import { answerRowsOf } from '#client/class/results/answer-rows.ts';
 import Shortlist from '#client/class/steps/discuss/Shortlist.svelte';
 import VoteResults from '#client/class/steps/discuss/VoteResults.svelte';
 import Ticket from '#client/class/steps/ticket.svelte';
-import { withoutKey } from '#shared/class/model/questions.ts';
+import { withoutKey } from '#shared/class/base/questions.ts';
 import { generateQuestion } from '#shared/learning/questions/question.ts';
 import { cast } from '#client/protocols/paxos/words/cast.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';

@@ -6,7 +6,7 @@ import Missions from '#client/class/steps/missions.svelte';
 import PlayEditor from '#client/class/steps/PlayEditor.svelte';
 import Play from '#client/class/steps/play.svelte';
 import { stepViewsOf } from '#client/class/steps/table.ts';
-import type { GamesStatus, PlayStep } from '#shared/class/model/agenda.ts';
+import type { GamesStatus, PlayStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { deskRoom, fakeClass, type DeskRoom } from '../../support/board.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { agenda } from '../../support/agenda.ts';

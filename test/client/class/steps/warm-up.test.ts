@@ -10,7 +10,7 @@ import twoPhase from '#client/protocols/two-phase-commit/puzzles/kit.ts';
 import { allClassPuzzles, protocolOfPuzzle, shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { withRosterNames } from '#client/class/model/roster-names.ts';
-import { rosterKeysOf } from '#shared/class/students/roster.ts';
+import { rosterKeysOf } from '#shared/class/people/roster/roster.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 
 afterEach(cleanup);

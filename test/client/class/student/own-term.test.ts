@@ -2,13 +2,13 @@ import { paxos } from '#shared/protocols/paxos/index.ts';
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import OwnTerm from '#client/class/student/OwnTerm.svelte';
-import { keyOwnQuestion } from '#shared/class/model/questions.ts';
+import { keyOwnQuestion } from '#shared/class/base/questions.ts';
 import type { Gradebook } from '#shared/class/marks/gradebook.ts';
 import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
 import type { StudentView } from '#shared/wire/class-view.ts';
 import { studentDiscussion, studentView } from '../../support/classes.ts';
 import { inView } from '../../support/stand-ins.ts';
-import { answersSum } from '#shared/class/marks/mark-sums.ts';
+import { answersSum } from '#shared/class/evidence/mark-sums.ts';
 
 afterEach(() => {
   cleanup();

@@ -12,7 +12,7 @@ import {
   rememberAttempt,
 } from '#client/platform/net/student-credentials.ts';
 import AssignmentPage from '#client/pages/AssignmentPage.svelte';
-import { keyOwnQuestion } from '#shared/class/model/questions.ts';
+import { keyOwnQuestion } from '#shared/class/base/questions.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import type { AssignmentCard } from '#shared/wire/class-view.ts';
 import { refused } from '#shared/wire/refusal.ts';

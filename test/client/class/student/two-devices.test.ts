@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
 import Quiz from '#client/class/student/Quiz.svelte';
-import { keyOwnQuestion, withoutKey } from '#shared/class/model/questions.ts';
+import { keyOwnQuestion, withoutKey } from '#shared/class/base/questions.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { settled } from '../../support/fake-socket.ts';
 

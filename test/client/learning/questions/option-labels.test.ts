@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { answerWords, optionLabel } from '#client/learning/questions/words.ts';
 import presenter from '#client/protocols/raft/questions/presenter.ts';
-import { keyOwnQuestion } from '#shared/class/model/questions.ts';
+import { keyOwnQuestion } from '#shared/class/base/questions.ts';
 import { generateQuestion } from '#shared/learning/questions/question.ts';
 import { outline } from '#shared/protocols/raft/outline.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';

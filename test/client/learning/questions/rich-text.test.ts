@@ -6,7 +6,7 @@ import OwnResults from '#client/class/results/OwnResults.svelte';
 import Markdown from '#client/ui/parts/markdown/Markdown.svelte';
 import QuestionCard from '#client/learning/questions/QuestionCard.svelte';
 import SlidesEditor from '#client/class/steps/SlidesEditor.svelte';
-import { keyOwnQuestion } from '#shared/class/model/questions.ts';
+import { keyOwnQuestion } from '#shared/class/base/questions.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { eventually } from '../../../support/eventually.ts';
 

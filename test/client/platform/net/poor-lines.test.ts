@@ -1,7 +1,7 @@
 /** People play correctly by their own screens while every line misbehaves. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { STAGES } from '#shared/class/model/discussion.ts';
-import { votingRoundOf } from '#shared/class/state/discussion.ts';
+import { STAGES } from '#shared/class/meetings/discussion/discussion.ts';
+import { votingRoundOf } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { isMistake } from '#shared/engine/game/verdict.ts';
 import { battleSettings, storySettings } from '#shared/engine/room/battle.ts';
 import { campaignSettings } from '#shared/engine/room/campaign.ts';

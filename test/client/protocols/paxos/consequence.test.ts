@@ -3,7 +3,7 @@ import { cleanup, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import QuestionCard from '#client/learning/questions/QuestionCard.svelte';
 import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
-import { withoutKey } from '#shared/class/model/questions.ts';
+import { withoutKey } from '#shared/class/base/questions.ts';
 
 afterEach(cleanup);
 

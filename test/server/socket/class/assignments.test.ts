@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { MAX_ATTEMPTS } from '#shared/class/model/homework.ts';
+import { MAX_ATTEMPTS } from '#shared/class/homework/homework.ts';
 import { classStream, roomStream } from '#shared/host/base/stream-names.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { DesignChecks } from '#server/judge/design-checks.ts';
 import { newToken } from '#server/system/random-ids.ts';
-import { assignableItems, courseTask } from '#shared/class/course-work.ts';
+import { assignableItems, courseTask } from '#shared/class/homework/course-work.ts';
 import { COURSE_ITEMS, trackWith } from '#shared/learning/course/course.ts';
 import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';

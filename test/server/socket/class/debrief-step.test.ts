@@ -1,6 +1,6 @@
 /** A discussion of the moments that the instructor has included from a recap. */
 import { expect, test } from 'vitest';
-import { writeAgendaFile } from '#shared/class/agenda-file.ts';
+import { writeAgendaFile } from '#shared/class/material/agenda-file.ts';
 import { assistantOf, GAMES, momentOf, recapOf, taughtClass } from '../../../support/taught-class.ts';
 
 const step = (kind) => ({ kind, minutes: 3, id: kind });

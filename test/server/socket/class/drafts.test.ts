@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { MAX_ASSIGNMENTS } from '#shared/class/model/homework.ts';
+import { MAX_ASSIGNMENTS } from '#shared/class/homework/homework.ts';
 import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { accepted, TermClass } from '../../../support/term-class.ts';
 

@@ -1,6 +1,6 @@
 /** Two instructors press the same button, and the second press arrives after the first has taken effect. */
 import { describe, expect, test } from 'vitest';
-import { digestOfTopics } from '#shared/class/agenda-edits.ts';
+import { digestOfTopics } from '#shared/class/meetings/agenda/concurrent-edits.ts';
 import { teamClass } from '../../../support/team-class.ts';
 
 const task = { kind: 'questions', concepts: ['promising'], count: 6 };

@@ -8,7 +8,7 @@ import { databaseFileIn } from '#server/store/open-data-folder.ts';
 import { repairFile } from '#server/store/sqlite-repair.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { hashToken } from '#server/system/random-ids.ts';
-import { MAX_ASSIGNMENTS } from '#shared/class/model/homework.ts';
+import { MAX_ASSIGNMENTS } from '#shared/class/homework/homework.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { classStream, shelfStream } from '#shared/host/base/stream-names.ts';

@@ -2,9 +2,9 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
 import { actsCsv } from '#client/class/dashboard/games/exports.ts';
-import { activityIn } from '#shared/class/marks/activity-by-person.ts';
-import { evidenceInMeeting } from '#shared/class/marks/game-evidence.ts';
-import { marksOf } from '#shared/class/marks/marks.ts';
+import { activityIn } from '#shared/class/marks/games/activity-by-person.ts';
+import { evidenceInMeeting } from '#shared/class/marks/games/game-evidence.ts';
+import { marksOf } from '#shared/class/evidence/work-marks.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
 import { march } from '#shared/protocols/paxos/march/index.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { hashToken, newToken } from '#server/system/random-ids.ts';
 import { writeClassFile } from '#shared/class/material/class-file.ts';
-import { NO_MATERIAL } from '#shared/class/model/material.ts';
+import { NO_MATERIAL } from '#shared/class/material/material.ts';
 import { classStream } from '#shared/host/base/stream-names.ts';
 import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { loadClass, saveClass, uploadTo } from '../../../support/class-material.ts';

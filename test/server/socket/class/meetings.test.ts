@@ -1,7 +1,7 @@
 /** A class over a term: meetings, attendance, the gradebook and the passphrase. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { AGENDAS } from '#shared/class/model/agenda.ts';
+import { AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { classStream } from '#shared/host/base/stream-names.ts';

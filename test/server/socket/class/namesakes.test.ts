@@ -1,8 +1,8 @@
 /** A student is their key, and a name is only a label: at the door, in assignments, and when the roster changes. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import type { SelfIdentification } from '#shared/class/students/identify.ts';
-import type { RosterEntry } from '#shared/class/students/roster.ts';
+import type { SelfIdentification } from '#shared/class/people/roster/identify.ts';
+import type { RosterEntry } from '#shared/class/people/roster/roster.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';

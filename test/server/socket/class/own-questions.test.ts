@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { StudentCommand } from '#shared/class/model/class.ts';
-import type { DiscussionStage } from '#shared/class/model/discussion.ts';
-import type { OwnQuestion } from '#shared/class/model/questions.ts';
-import type { MeetingStep } from '#shared/class/model/agenda.ts';
+import type { StudentCommand } from '#shared/class/base/class.ts';
+import type { DiscussionStage } from '#shared/class/meetings/discussion/discussion.ts';
+import type { OwnQuestion } from '#shared/class/base/questions.ts';
+import type { MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';

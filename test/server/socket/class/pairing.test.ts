@@ -1,7 +1,7 @@
 /** The codes with which students add a device. A right one works at once, and guessing one is hopeless. */
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { PAIRING_MS } from '#shared/class/parts/pins.ts';
+import { PAIRING_MS } from '#shared/class/people/pins-part.ts';
 import { classStream } from '#shared/host/base/stream-names.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { deviceClass } from '../../../support/device-class.ts';

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { InProcessServer, type Line } from '../../../../tools/bench/support/in-process-server.ts';
 import { newToken } from '#server/system/random-ids.ts';
-import type { ClassCommand } from '#shared/class/model/class.ts';
-import { isTeachable } from '#shared/class/protocol.ts';
-import { stageAfter } from '#shared/class/state/discussion.ts';
-import { AGENDAS } from '#shared/class/model/agenda.ts';
+import type { ClassCommand } from '#shared/class/base/class.ts';
+import { isTeachable } from '#shared/class/base/protocol.ts';
+import { stageAfter } from '#shared/class/meetings/discussion/open-discussion.ts';
+import { AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { SimulatedStudent, type StudentSocket } from '#shared/simulation/student.ts';

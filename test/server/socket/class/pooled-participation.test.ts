@@ -1,7 +1,7 @@
 /** A student's participation in a meeting is whatever any of her devices did. */
 import { describe, expect, test } from 'vitest';
-import { MARKING_SCHEME } from '#shared/class/model/marks.ts';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
+import { MARKING_SCHEME } from '#shared/class/evidence/mark-pair.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { deviceClass } from '../../../support/device-class.ts';
 import { accepted } from '../../../support/term-class.ts';

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
-import { questionSet } from '#shared/class/state/assignments.ts';
-import type { StudentCommand } from '#shared/class/model/class.ts';
-import type { WorksheetCommand } from '#shared/class/model/homework.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
+import { questionSet } from '#shared/class/homework/assignments.ts';
+import type { StudentCommand } from '#shared/class/base/class.ts';
+import type { WorksheetCommand } from '#shared/class/homework/homework.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { moveId } from '#shared/protocols/paxos/puzzles/moves.ts';

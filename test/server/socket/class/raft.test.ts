@@ -1,8 +1,8 @@
 /** The prepared Raft class, with simulated students over the wire. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
-import { AGENDAS, minutesOf, presetAgendas } from '#shared/class/model/agenda.ts';
-import { questionSet } from '#shared/class/state/assignments.ts';
+import { AGENDAS, minutesOf, presetAgendas } from '#shared/class/meetings/agenda/agenda.ts';
+import { questionSet } from '#shared/class/homework/assignments.ts';
 import { outline } from '#shared/protocols/raft/outline.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 

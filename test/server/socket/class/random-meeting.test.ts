@@ -1,7 +1,7 @@
 /** An instructor moves through an agenda at random and edits it, while students come and go and the server restarts. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
-import { STAGES } from '#shared/class/model/discussion.ts';
+import { STAGES } from '#shared/class/meetings/discussion/discussion.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import type { ClassView } from '#shared/wire/class-view.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';

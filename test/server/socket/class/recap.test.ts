@@ -1,7 +1,7 @@
 /** The replay of a whole sitting, as the server gives it. */
 import { describe, expect, test, vi } from 'vitest';
 import { targetOfMark, targetOfMoment } from '#client/class/dashboard/recap/target.ts';
-import { actRows } from '#shared/class/marks/acts-spreadsheet.ts';
+import { actRows } from '#shared/class/marks/games/acts-spreadsheet.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { isMistake } from '#shared/engine/game/verdict.ts';
 import { instanceId } from '#shared/engine/judge/instances.ts';

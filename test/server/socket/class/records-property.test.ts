@@ -5,13 +5,13 @@ import { columnTitle, gradeFile, gradeItemTitle } from '#client/class/dashboard/
 import { readMarks } from '#client/class/dashboard/uploaded-marks/marks-sheet.ts';
 import { matchMarks } from '#client/class/dashboard/uploaded-marks/match-marks.ts';
 import { newToken } from '#server/system/random-ids.ts';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
 import { averageOf, cellOf, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { LiveInstructor } from '../../../support/live-class.ts';
 import { isLong, seedsFrom } from '../../../support/seeds.ts';
 import { accepted, DAY, entry, STEPS, TermClass, type Said } from '../../../support/term-class.ts';
-import { questionSetSum } from '#shared/class/marks/marks.ts';
+import { questionSetSum } from '#shared/class/evidence/work-marks.ts';
 
 const NAMES = ['王伟', '王伟', "Sean O'Dell", 'Sean O’Dell', 'Ann Wu', '=Bo Lee', 'Points Possible'];
 const SECTIONS = ['A', 'B'];

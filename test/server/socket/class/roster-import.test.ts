@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { groupingOf } from '#client/class/dashboard/roster/roster-groups.ts';
 import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
-import { fingerprint } from '#shared/class/students/roster.ts';
+import { fingerprint } from '#shared/class/people/roster/roster.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { accepted, entry, TermClass } from '../../../support/term-class.ts';

@@ -1,7 +1,7 @@
 /** The keys of an instructor's own questions, and whatever would give them away, wait until the class has answered. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { evolveClass } from '#shared/class/class.ts';
+import { evolveClass } from '#shared/class/whole/class.ts';
 import { accepted, entry, TermClass } from '../../../support/term-class.ts';
 
 const questions = [1, 2, 3, 4, 5].map((number) => ({

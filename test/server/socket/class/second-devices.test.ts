@@ -1,8 +1,8 @@
 /** How a student takes their work to another device without the instructor: by a code, a personal link or a campus account. */
 import { describe, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { MARKING_SCHEME } from '#shared/class/model/marks.ts';
-import { withDevices } from '#shared/class/students/devices.ts';
+import { MARKING_SCHEME } from '#shared/class/evidence/mark-pair.ts';
+import { withDevices } from '#shared/class/people/devices/devices.ts';
 import { campusClass } from '../../../support/campus-class.ts';
 import { deviceClass, NOTE, RIGHT, WRONG } from '../../../support/device-class.ts';
 import { accepted, entry, STEPS } from '../../../support/term-class.ts';

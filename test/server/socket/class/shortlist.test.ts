@@ -1,8 +1,8 @@
 /** Choosing a discussion on a real server, after a game that the instructor cut short. */
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
-import type { DiscussionStage } from '#shared/class/model/discussion.ts';
-import type { ClassEvent } from '#shared/class/model/class.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
+import type { DiscussionStage } from '#shared/class/meetings/discussion/discussion.ts';
+import type { ClassEvent } from '#shared/class/base/class.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { classStream } from '#shared/host/base/stream-names.ts';

@@ -4,9 +4,9 @@ import { sittingAttendance, sparesAbsentees, understandingAt } from '#client/cla
 import { homeworkProgressOf } from '#client/class/meetings/term.ts';
 import { deadlineInAWeek } from '#client/class/meetings/dates.ts';
 import { endCommand, homeworkAfter, sittingStatusOf, usualDeadline } from '#client/class/meetings/term.ts';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
 import { isFallingBehind } from '#shared/class/marks/gradebook.ts';
-import { splitMaterial } from '#shared/class/material/parts.ts';
+import { splitMaterial } from '#shared/class/material/pieces.ts';
 import { loadClass, saveClass } from '../../../support/class-material.ts';
 import { accepted, DAY, entry, STEPS, TermClass } from '../../../support/term-class.ts';
 

@@ -2,8 +2,8 @@
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
 import { actsCsv } from '#client/class/dashboard/games/exports.ts';
-import { questionSet } from '#shared/class/state/assignments.ts';
-import { AGENDAS } from '#shared/class/model/agenda.ts';
+import { questionSet } from '#shared/class/homework/assignments.ts';
+import { AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
 import { conceptsOf } from '#shared/learning/questions/concepts.ts';

@@ -5,7 +5,7 @@ import { readMarks } from '#client/class/dashboard/uploaded-marks/marks-sheet.ts
 import { matchMarks } from '#client/class/dashboard/uploaded-marks/match-marks.ts';
 import { previewUpload } from '#client/class/dashboard/uploaded-marks/upload-preview.ts';
 import { averageOf, cellOf } from '#shared/class/marks/gradebook.ts';
-import { clashesBetween } from '#shared/class/students/adjustments.ts';
+import { clashesBetween } from '#shared/class/people/records/adjustments.ts';
 import { rosterStream } from '#shared/host/base/stream-names.ts';
 import { accepted, entry, TermClass } from '../../../support/term-class.ts';
 

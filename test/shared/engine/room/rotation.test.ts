@@ -1,6 +1,6 @@
 /** Rooms and classes rotate their seats alike. */
 import { expect, test } from 'vitest';
-import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/class.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
 import { newRoomsFor } from '../../../support/class-decisions.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';

@@ -1,5 +1,5 @@
 /** Reads a running night for its card on the dashboard: how each fort stands, and what each player has left undone. */
-import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
+import { actingSeatOf } from '#shared/class/marks/games/acts-spreadsheet.ts';
 import type { FortStatus } from '#shared/protocols/paxos/judge/battle.ts';
 import type { WatchedGame } from '#shared/engine/diagram/watched-game.ts';
 import { letterOf } from '#shared/engine/game/message-log.ts';
@@ -23,7 +23,7 @@ import type { GameReader, GameStatus, SeatTask } from '#client/class/model/proto
 import { fortName } from '../../words/forts.ts';
 import { attackersIn } from '../tiles.ts';
 import { outline as paxosOutline } from '#shared/protocols/paxos/outline.ts';
-import { decisionOfMove } from '#shared/class/marks/open-mistake.ts';
+import { decisionOfMove } from '#shared/class/meetings/open-mistake.ts';
 
 export interface MarchReading extends GameStatus, MarchSetup {
   readonly statuses: readonly FortStatus[];

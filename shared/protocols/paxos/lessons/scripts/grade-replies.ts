@@ -12,7 +12,7 @@ import { isRightReply, hasSeenEvent } from './questions.ts';
 import type { AnswerMark } from '#shared/learning/lessons/result.ts';
 import { advance, newReferee } from '../../referee.ts';
 import type { LessonAnswer } from '#shared/engine/room/events.ts';
-import type { Evidence } from '#shared/class/model/evidence.ts';
+import type { Evidence } from '#shared/class/evidence/evidence.ts';
 
 /** The fixed questions are all about what the player can know in their own game. Only Paxos's lessons have any. */
 export function gradeReplies(

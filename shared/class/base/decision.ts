@@ -1,0 +1,87 @@
+import type { SubjectToOpen } from '../meetings/discussion/discussion.ts';
+import type { ClassEvent, ClassState } from './class.ts';
+import type { SectionLookup } from './sections.ts';
+import type { Student } from './people.ts';
+
+export type ClassDecision =
+  | { readonly ok: true; readonly events: readonly ClassEvent[] }
+  | { readonly ok: false; readonly code: ClassRefusal; readonly params?: Readonly<Record<string, number>> };
+
+export const done = (...events: ClassEvent[]): ClassDecision => ({ ok: true, events });
+export const refuse = (code: ClassRefusal): ClassDecision => ({ ok: false, code });
+export const eventsOf = (decision: ClassDecision): readonly ClassEvent[] => (decision.ok ? decision.events : []);
+
+/** What the host has gathered for a decision, beyond the class's own state. */
+export interface DecisionContext {
+  /** The codes of rooms that were opened for this command, as many as its `PreparedCommand` asked for. */
+  readonly fresh: readonly string[];
+  readonly playing: ReadonlySet<string>;
+  /** The subject of the next discussion, for a command that opens one. */
+  readonly subject?: SubjectToOpen;
+  /** For `remove`: the pseudonyms of the homework that goes with this student. */
+  readonly peopleOf?: (student: Student) => readonly string[];
+  /** For `correct-key`: the class's state with that meeting's answers loaded from its shelf. */
+  readonly recalled?: ClassState;
+  /** For the commands that name a section. */
+  readonly sections?: SectionLookup;
+  /** Milliseconds since 1970. */
+  readonly now: number;
+}
+
+export type ClassRefusal =
+  | 'class-locked'
+  | 'rehearsal-ended'
+  | 'class-full'
+  /** The code for adding a device is unknown, has expired, or has been used. */
+  | 'bad-pin'
+  /** Somebody else has changed the same thing since the sender saw it. */
+  | 'changed-meanwhile'
+  | 'unknown-student'
+  | 'unknown-section'
+  | 'too-many-sections'
+  | 'unknown-meeting'
+  | 'too-many-meetings'
+  | 'too-many-dates'
+  /** A meeting's agenda plays this lesson. */
+  | 'lesson-in-use'
+  | 'not-in-class'
+  | 'place-taken'
+  /** A partner can only join a seat that has a player. */
+  | 'nobody-to-pair'
+  | 'no-such-seat'
+  | 'nobody-waits'
+  | 'game-on'
+  /** This question, option or puzzle is not on offer now. */
+  | 'not-offered'
+  /** The moves don't solve the puzzle, or there is no solution to show. */
+  | 'not-solved'
+  | 'no-discussion'
+  | 'vote-closed'
+  | 'no-such-option'
+  /** A replay could give away the answer to the open question. */
+  | 'answer-hidden'
+  /** The meeting has begun, so its protocol can't change. */
+  | 'meeting-begun'
+  /** The meeting's protocol isn't played in rooms. */
+  | 'no-rooms'
+  | 'no-battles'
+  /** A step names a puzzle of another protocol. */
+  | 'other-puzzle'
+  /** A discussion names a concept of another protocol. */
+  | 'other-concept'
+  | 'unknown-step'
+  /** The new agenda lacks the step that the class is at. */
+  | 'current-step'
+  | 'unknown-lesson'
+  | 'too-many-lessons'
+  | 'unknown-assignment'
+  | 'unknown-column'
+  | 'column-exists'
+  | 'too-many-columns'
+  | 'assignment-closed'
+  | 'too-many-assignments'
+  /** The student has had as many of this homework's questions as a day allows. Retry in `hours`. */
+  | 'daily-limit'
+  /** Requests came faster than a person can act, or read an explanation. Retry in `seconds`. */
+  | 'too-fast'
+  | 'attempts-used';

@@ -1,0 +1,59 @@
+/** What a whole class should revisit, from where its students stand. */
+import type { Outlined } from '#shared/engine/game/outline.ts';
+import { allConcepts, protocolOfTopic, type Concept, type Misconception } from '#shared/learning/questions/concepts.ts';
+import { grouped } from '../../base/collections.ts';
+import type { RecordId } from '../../base/people.ts';
+import type { Standings } from '../../evidence/standing.ts';
+
+export interface ClassNeed {
+  readonly concept: Concept;
+  /** How many students have met the concept, and how many of them need work. */
+  readonly met: number;
+  readonly needWork: number;
+  /** The students with an uncleared miss. They include those who need work. */
+  readonly missedBy: readonly RecordId[];
+  /** One of those misses broke agreement. */
+  readonly isHarmful: boolean;
+  /** The commonest among those students. */
+  readonly misconception: Misconception | null;
+}
+
+/** More would be too many to revisit, or to practise at once. */
+const MAX_CONCEPTS = 3;
+
+/**
+ * The concepts that the most students missed, worst first. A student who needs work counts twice, and a broken agreement
+ * counts like half of the class. One miss says little about a student, but does about a class if a quarter of it made it.
+ */
+export function classNeeds(protocols: Outlined, everyone: Readonly<Record<RecordId, Standings>>): readonly ClassNeed[] {
+  const students = Object.entries(everyone).filter(([, standings]) => Object.keys(standings).length > 0);
+  const weight = ({ missedBy, needWork, isHarmful }: ClassNeed): number =>
+    missedBy.length + needWork + (isHarmful ? students.length / 2 : 0);
+  return conceptsInPlay(protocols, Object.values(everyone))
+    .map((concept) => needOn(concept, students))
+    .filter(({ needWork, missedBy, isHarmful }) => needWork > 0 || isHarmful || missedBy.length >= students.length / 4)
+    .toSorted((a, b) => weight(b) - weight(a) || a.met - b.met)
+    .slice(0, MAX_CONCEPTS);
+}
+
+/** The concepts of the protocols that the week had. A need from a week on Paxos is no reason to interrupt one on Raft. */
+function conceptsInPlay(protocols: Outlined, everyone: readonly Standings[]): readonly Concept[] {
+  const isTried = (concept: Concept): boolean => everyone.some((own) => own[concept] && !own[concept].untried);
+  const tried = allConcepts(protocols).filter(isTried);
+  return allConcepts([...new Set(tried.map((concept) => protocolOfTopic(protocols, concept)))]);
+}
+
+function needOn(concept: Concept, students: readonly (readonly [RecordId, Standings])[]): ClassNeed {
+  const met = students.flatMap(([record, { [concept]: own }]) => (own ? [{ record, ...own }] : []));
+  const missed = met.filter(({ uncleared }) => uncleared > 0);
+  const beliefs = [...grouped(missed, ({ misconception }) => (misconception ? [misconception] : []))];
+  const [commonest] = beliefs.toSorted(([, a], [, b]) => b.length - a.length);
+  return {
+    concept,
+    met: met.length,
+    needWork: missed.filter(({ standing }) => standing === 'needs-work').length,
+    missedBy: missed.map(({ record }) => record),
+    isHarmful: missed.some(({ harmful }) => harmful),
+    misconception: commonest?.[0] ?? null,
+  };
+}

@@ -1,0 +1,144 @@
+/** What counts in a homework for a student with several pseudonyms: one try at its questions, and every concept and task that any has done. */
+import type { Outlined } from '#shared/engine/game/outline.ts';
+import type { Concept } from '#shared/learning/questions/concepts.ts';
+import { withEntry } from '../../base/collections.ts';
+import type { ClassState } from '../../base/class.ts';
+import { hasEvidence, NO_WORK, scopeKey, workIn, type Work } from '../../evidence/evidence.ts';
+import { contentsOf, ownTask, requiredStreakOf, type Task, type Worksheet } from '../../homework/homework.ts';
+import { masteryOf } from '../../evidence/mastery.ts';
+import type { Person } from '../../base/people.ts';
+import { assignmentIn, givenSheets, practiceFor } from '../../homework/assignments.ts';
+import { overdueOf, withoutLateWork } from '../../homework/overdue.ts';
+import type { StudentRecord } from '../../people/records/records.ts';
+import { extensionOf } from '../homework-deadlines.ts';
+import { participationOf } from '../../evidence/work-marks.ts';
+import { hasMarksIn, worksheetScore } from '../scope-marks.ts';
+import { countedTry, hasTry } from './counted-try.ts';
+
+export interface CountedHomework {
+  /** In this state, `who` has all the student's work that counts. It is the given state if nothing had to be added or left out. */
+  readonly state: ClassState;
+  /** Undefined if the student hasn't begun. */
+  readonly who: Person | undefined;
+  readonly isFinished: boolean;
+}
+
+/** The state without the student's late work, and those of their pseudonyms that have work in it. */
+export function workInTime(stored: ClassState, assignment: number, record: StudentRecord) {
+  // An unknown device is shown all its work, or it would learn whether there is an extension.
+  const extension = record.isUnknown ? Infinity : extensionOf(record, assignment);
+  const state = record.pseudonyms.reduce((now, person) => {
+    const overdue = overdueOf(now, assignment, person, extension);
+    return overdue ? withoutLateWork(now, assignment, person, overdue) : now;
+  }, stored);
+  const begun = record.pseudonyms.filter((who) => hasMarksIn(state, { assignment }, who));
+  const ignored = begun.length < 2 ? [] : ignoredEarlier(state, assignment, record, begun);
+  return { state, people: begun.filter((who) => !ignored.includes(who)) };
+}
+
+/** The pseudonyms whose work release 0.3.0 ignored. It counted only the first with any evidence, and its marks stand. */
+function ignoredEarlier(state: ClassState, assignment: number, { parts }: StudentRecord, begun: readonly Person[]) {
+  return parts.flatMap(({ pseudonyms }) => {
+    const own = begun.filter((who) => pseudonyms.includes(who));
+    const counted = own.find((who) => hasEvidence(workIn(state.portfolio, { assignment }).get(who))) ?? own[0];
+    return own.filter((who) => who !== counted && state.earlierWork.get(assignment)?.has(who));
+  });
+}
+
+export function countedHomework(
+  protocols: Outlined,
+  stored: ClassState,
+  assignment: number,
+  record: StudentRecord,
+): CountedHomework {
+  const { state, people } = workInTime(stored, assignment, record);
+  const who = leadingPerson(protocols, state, assignment, record, people);
+  const workOf = (person: Person): Work => workIn(state.portfolio, { assignment }).get(person) ?? NO_WORK;
+  const hasFinished = (person: Person): boolean => workOf(person).activities['homework end'] === true;
+  if (who === undefined) return { state, who, isFinished: false };
+  const terms = assignmentIn(state, assignment);
+  const task = terms && 'task' in terms ? terms.task : null;
+  const sheets = people.flatMap((person) => state.worksheets.get(assignment)?.get(person) ?? []);
+  const isMastery = task !== null && requiredStreakOf(task) !== undefined;
+  if (people.length === 1 && !(isMastery && terms?.practice)) return { state, who, isFinished: hasFinished(who) };
+
+  const withOwn = (work: Work, sheet: Worksheet | undefined): ClassState => ({
+    ...state,
+    portfolio: withEntry(
+      state.portfolio,
+      scopeKey({ assignment }),
+      withEntry(workIn(state.portfolio, { assignment }), who, work),
+    ),
+    worksheets: sheet
+      ? withEntry(state.worksheets, assignment, withEntry(state.worksheets.get(assignment), who, sheet))
+      : state.worksheets,
+  });
+  const own = sheets.find(({ person }) => person === who);
+  const solved = [...new Set(sheets.flatMap((one) => one.solved))];
+  const { work, sheet } =
+    isMastery && own
+      ? pooledMastery(task, own, people.map(workOf), conceptsToMaster(state, assignment, record, own))
+      : { work: workOf(who), sheet: own && { ...own, solved } };
+  const score = task && sheet && worksheetScore(protocols, withOwn(work, sheet), task, sheet);
+  const isFinished = score ? score.done >= score.size : hasFinished(who);
+  const hasBegun = people.some((person) => workOf(person).activities.homework === true);
+  const activities = hasBegun ? { homework: true, 'homework end': isFinished || people.some(hasFinished) } : {};
+  return { state: withOwn({ ...work, activities: { ...work.activities, ...activities } }, sheet), who, isFinished };
+}
+
+/** The pseudonym whose try counts. If there is no try, it is the one that has got furthest. */
+export function leadingPerson(
+  protocols: Outlined,
+  state: ClassState,
+  assignment: number,
+  record: StudentRecord,
+  people: readonly Person[],
+): Person | undefined {
+  if (people.length < 2) return people[0];
+  const scope = { assignment };
+  const terms = assignmentIn(state, assignment);
+  const progress = (who: Person): number => {
+    const sheet = state.worksheets.get(assignment)?.get(who);
+    if (!sheet || !terms || !('task' in terms))
+      return participationOf(workIn(state.portfolio, scope).get(who) ?? NO_WORK).participation;
+    const { done, size } = worksheetScore(protocols, state, terms.task, sheet);
+    // Each mistake lengthens homework that goes on until it is mastered.
+    return requiredStreakOf(terms.task) === undefined ? done : done - size;
+  };
+  const tries = people.filter((who) => hasTry(state, scope, who));
+  return countedTry(state, scope, record, tries, progress) ?? people.toSorted((a, b) => progress(b) - progress(a))[0];
+}
+
+type Concepts = readonly Concept[] | undefined;
+
+/** Merged students may have been given different concepts. Those of an unknown device count only if the student has none. */
+function conceptsToMaster(state: ClassState, assignment: number, record: StudentRecord, own: Worksheet): Concepts[] {
+  const practice = practiceFor(state, assignment, record);
+  const given = [
+    ...givenSheets(state, assignment, record).map(({ concepts }) => concepts),
+    ...(practice ? [practice] : []),
+  ];
+  return given.length > 0 ? given : [own.concepts];
+}
+
+/** Takes each concept from the pseudonym with the longest run on it, for the choice of concepts of which the most are mastered. */
+function pooledMastery(task: Task, own: Worksheet, works: readonly Work[], choices: readonly Concepts[]) {
+  const inARow = requiredStreakOf(task) ?? 0;
+  // Such homework is shelved only once all its concepts are mastered.
+  const whole = works.find(({ shelved }) => shelved);
+  if (whole) return { work: whole, sheet: own };
+  const runOn = (concept: Concept, { evidence }: Work): number =>
+    masteryOf([concept], inARow, evidence).runs[concept] ?? 0;
+  const pooled = choices.map((concepts) => {
+    const best = contentsOf(ownTask(task, concepts)).concepts.map((concept) => {
+      const [work = NO_WORK] = works.toSorted((a, b) => runOn(concept, b) - runOn(concept, a));
+      return { concept, work, isMastered: runOn(concept, work) === inARow };
+    });
+    const evidence = works.flatMap((work) =>
+      work.evidence.filter(({ concept }) => best.some((one) => one.work === work && one.concept === concept)),
+    );
+    const share = best.filter(({ isMastered }) => isMastered).length / best.length;
+    return { work: { ...NO_WORK, evidence }, sheet: { ...own, concepts }, share };
+  });
+  return pooled.reduce((most, one) => (one.share > most.share ? one : most));
+}

@@ -1,0 +1,210 @@
+/** What counts in a meeting for a student with several pseudonyms: one try at the exit ticket, and whatever any of them took part in. */
+import { grouped, memo, withEntry } from '../../base/collections.ts';
+import type { ClassState } from '../../base/class.ts';
+import type { Votes } from '../../meetings/discussion/discussion.ts';
+import { NO_WORK, scopeKey, workIn, type Activity, type Work } from '../../evidence/evidence.ts';
+import type { MarkPair } from '../../evidence/mark-pair.ts';
+import type { Student } from '../../base/people.ts';
+import type { TicketHolder } from '../../evidence/tries.ts';
+import { hasFinalTicket, isGradedByTicket, sittingOf } from '../../meetings/sittings.ts';
+import { isGame } from '../../meetings/participation/turnout.ts';
+import type { Device } from '../../people/devices/devices.ts';
+import { partIn, partWith, recordOf, type Register, type StudentRecord } from '../../people/records/records.ts';
+import { markedActivities } from '../activities.ts';
+import { participationOf } from '../../evidence/work-marks.ts';
+import type { HeldSitting } from '../sitting-marks.ts';
+import { countedTry, hasTry, ticketAnswersIn } from './counted-try.ts';
+
+/** A pseudonym's part in a meeting. */
+export interface Visit {
+  readonly who: Student;
+  readonly sitting: HeldSitting;
+  readonly marks: MarkPair;
+}
+
+export interface CountedVisit extends Visit {
+  /** The activities behind `marks`, if other pseudonyms have added to them. */
+  readonly pooled?: Work;
+}
+
+/**
+ * Each pseudonym's first sitting with a whole exit ticket, so that returning is not a second try. Failing that, its last with a
+ * partial ticket, and then the one with the most participation.
+ */
+export function visitsOf(sittings: readonly HeldSitting[], { pseudonyms }: StudentRecord): readonly Visit[] {
+  return pseudonyms.flatMap((who) => {
+    const own = sittings.flatMap((sitting) => {
+      const marks = sitting.marks[who];
+      return marks === undefined ? [] : [{ who, sitting, marks }];
+    });
+    return own.find(hasWholeTicket) ?? own.findLast(({ marks }) => marks.partial) ?? mostActive(own) ?? [];
+  });
+}
+
+const hasWholeTicket = ({ sitting, marks }: Visit): boolean => sitting.ticket !== 'none' && hasFinalTicket(marks);
+
+const mostActive = (visits: readonly Visit[]): Visit | undefined =>
+  visits.toSorted((a, b) => b.marks.participation - a.marks.participation)[0];
+
+/** Undefined if the student has no marks in any of these sittings. */
+export function countedVisit(
+  state: ClassState,
+  sittings: readonly HeldSitting[],
+  record: StudentRecord,
+): CountedVisit | undefined {
+  const visits = visitsOf(sittings, record);
+  const [first] = visits;
+  if (first === undefined || visits.length === 1) return first;
+  const scope = { meeting: first.sitting.meeting };
+  const tries = visits.filter(({ who }) => hasTry(state, scope, who)).map(({ who }) => who);
+  const progress = new Map(visits.map((visit) => [visit.who, progressOf(visit)]));
+  const tried = countedTry(state, scope, record, tries, (who) => progress.get(who) ?? 0);
+  const known = visits.filter(({ who }) => !partIn(record, who)?.unknown);
+  const counted = visits.find(({ who }) => who === tried) ?? mostActive(known) ?? mostActive(visits) ?? first;
+
+  // The marks come from the sitting of the try that counts, unless an unknown device's would hide what a known one did in another.
+  const { number, marks } = counted.sitting;
+  const there = record.pseudonyms.filter((who) => who in marks).map((who) => ({ who, sitting: number }));
+  const elsewhere = visits.filter((one) => tried === undefined || (known.includes(one) && !known.includes(counted)));
+  const attended = [...there, ...elsewhere.map(({ who, sitting }) => ({ who, sitting: sitting.number }))];
+  const pooled = pooledActivities(state, attended, record.pseudonyms);
+  // The oldest meetings have marks, but no activities.
+  if (Object.keys(pooled.activities).length === 0) return counted;
+  const ticket = { ...counted.marks };
+  delete ticket.allExcused;
+  return { ...counted, marks: { ...ticket, ...participationOf(pooled) }, pooled };
+}
+
+/** Orders merged students' tickets as `visitsOf` orders sittings. Participation is at most 100. */
+function progressOf(visit: Visit): number {
+  const { sitting, marks } = visit;
+  if (hasWholeTicket(visit)) return 2e6 - 1000 * sitting.number + marks.participation;
+  return (marks.partial ? 1000 * sitting.number : 0) + marks.participation;
+}
+
+/**
+ * The activities of the pseudonym that does best once it is credited with all that the others did. What only the others missed is
+ * left out, so an idle device lowers nothing.
+ */
+function pooledActivities(
+  state: ClassState,
+  visits: readonly { readonly who: Student; readonly sitting: number }[],
+  pseudonyms: readonly string[],
+): Work {
+  const pooled = visits.map(({ who, sitting }) => {
+    const others = pseudonyms.filter((one) => one !== who).map((one) => markedActivities(state, sitting, one));
+    return credited(markedActivities(state, sitting, who), others);
+  });
+  const share = (work: Work): number => {
+    const { participation, allExcused } = participationOf(work);
+    return allExcused ? 100 : participation;
+  };
+  return pooled.toSorted((a, b) => share(b) - share(a))[0] ?? NO_WORK;
+}
+
+/** Each room has its own games, so a game on another device stands in for one that was missed. */
+function credited(own: Work, others: readonly Work[]): Work {
+  const having = ({ activities }: Work, done: boolean): readonly Activity[] =>
+    (Object.keys(activities) as Activity[]).filter((one) => activities[one] === done);
+  const done = [...new Set(others.flatMap((work) => having(work, true)))];
+  const missedGames = having(own, false).filter((one) => isGame(one) && !done.includes(one) && !own.excused?.[one]);
+  const otherGames = done.filter((one) => isGame(one) && !(one in own.activities));
+  const madeUp = missedGames.slice(0, otherGames.length);
+  const kept = Object.entries(own.activities).filter(([one]) => !madeUp.includes(one as Activity));
+  return { ...own, activities: Object.fromEntries([...kept, ...done.map((one) => [one, true] as const)]) };
+}
+
+/** The state in which `who` has the student's work in this sitting, so that whatever explains a pseudonym's marks explains theirs. */
+export function withPooledWork(
+  state: ClassState,
+  { sitting, who, pooled }: { readonly sitting: number; readonly who: Student; readonly pooled: Work },
+  pseudonyms: readonly string[],
+): ClassState {
+  const { term, portfolio } = state;
+  const scope = { meeting: sitting };
+  const everyone = workIn(portfolio, scope);
+  const isShown = isGradedByTicket(state, sitting) ? pseudonyms : [who];
+  const evidence = isShown.flatMap((one) => {
+    const all = everyone.get(one)?.evidence ?? [];
+    return one === who ? all : all.filter(({ ticket }) => !ticket);
+  });
+  const { activities, misses = {}, excused = {} } = pooled;
+  const work = { ...everyone.get(who), evidence, activities, misses, excused };
+  const ended = term.ended.map((one, i) => {
+    const own = i + 1 === sitting ? one.marks[who] : undefined;
+    return own ? { ...one, marks: { ...one.marks, [who]: { ...own, ...participationOf(work) } } } : one;
+  });
+  return {
+    ...state,
+    portfolio: withEntry(portfolio, scopeKey(scope), withEntry(everyone, who, work)),
+    term: { ...term, ended },
+    closed: undefined,
+  };
+}
+
+/** The same for the current sitting, with the work of all these pseudonyms. */
+export function withCurrentWork(state: ClassState, who: Student, pseudonyms: readonly string[]): ClassState {
+  const sitting = state.meeting;
+  const everyone = workIn(state.portfolio, { meeting: sitting });
+  const visits = pseudonyms.filter((one) => everyone.has(one)).map((one) => ({ who: one, sitting }));
+  if (visits.every((visit) => visit.who === who)) return state;
+  return withPooledWork(state, { sitting, who, pooled: pooledActivities(state, visits, pseudonyms) }, pseudonyms);
+}
+
+/** The pseudonym whose try at this meeting's exit ticket counts, among the record's. Undefined if it has none. */
+export function ticketHolderIn(state: ClassState, record: StudentRecord): Student | undefined {
+  const scope = { meeting: sittingOf(state).meeting };
+  const tries = record.pseudonyms.filter((who) => who.startsWith('s') && hasTry(state, scope, who));
+  return countedTry(state, scope, record, tries, (who) => ticketAnswersIn(state, state.meeting, who));
+}
+
+/** The pseudonym under which a device answers the exit ticket: that of a try which it may continue, or else its own. */
+export function ticketHolderFor(state: ClassState, { held }: Pick<Device, 'held'>, student: Student): Student {
+  return ticketHolderIn(state, held) ?? student;
+}
+
+/** The student's work in the current sitting: the try that counts, and the rest of what any of their devices did. */
+export function currentWorkOf(state: ClassState, record: StudentRecord): Work | undefined {
+  const scope = { meeting: state.meeting };
+  const pseudonyms = record.pseudonyms.filter((who) => workIn(state.portfolio, scope).has(who));
+  const [first = ''] = pseudonyms;
+  const who = pseudonyms.length < 2 ? first : (ticketHolderIn(state, { ...record, pseudonyms }) ?? first);
+  return workIn(withCurrentWork(state, who, pseudonyms).portfolio, scope).get(who);
+}
+
+const HOLDERS = memo<readonly TicketHolder[]>();
+
+/** One for each student in the meeting. Until they have a try, it is their latest device to arrive. */
+export function ticketHolders(state: ClassState, register: Register): readonly TicketHolder[] {
+  return HOLDERS([state.students, register, state.tries], () => {
+    const ownerOf = (who: Student) => [recordOf(register, who) ?? who];
+    const begun = state.tries?.get(scopeKey({ meeting: sittingOf(state).meeting }))?.keys() ?? [];
+    const tries = grouped([...begun], ownerOf);
+    return [...grouped([...state.students.keys()], ownerOf)].map(([record, present]) => {
+      const hasSeveral = typeof record !== 'string' && record.pseudonyms.length > 1;
+      const counted = (hasSeveral ? ticketHolderIn(state, record) : undefined) ?? present.at(-1) ?? '';
+      return { counted, latest: tries.get(record)?.at(-1) ?? counted };
+    });
+  });
+}
+
+const ONE_EACH = memo<Votes>();
+const WITH_VOTES = memo<ClassState>();
+
+/** The state with one vote for each student in each round of this sitting: their last known device's to vote, or else the last's. */
+export function withCountedVotes(state: ClassState, register: Register): ClassState {
+  const isKnown = ([who]: readonly [Student, string]): boolean => !partWith(register, who)?.unknown;
+  const oneEach = (votes: Votes): Votes =>
+    ONE_EACH([votes, register], () => {
+      const byStudent = grouped([...votes], ([who]) => [recordOf(register, who) ?? who]);
+      return new Map(
+        [...byStudent.values()].flatMap((own) => (own.some(isKnown) ? own.filter(isKnown) : own).slice(-1)),
+      );
+    });
+  return WITH_VOTES([state, register], () => ({
+    ...state,
+    discussions: state.discussions.map((one) =>
+      one.meeting === state.meeting ? { ...one, first: oneEach(one.first), second: oneEach(one.second) } : one,
+    ),
+  }));
+}

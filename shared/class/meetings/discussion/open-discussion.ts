@@ -1,0 +1,117 @@
+/** A meeting's discussions: which one is open, and how far it has got. */
+import { memo, withEntry } from '../../base/collections.ts';
+import {
+  STAGES,
+  type Discussion,
+  type DiscussionStage,
+  type FilmView,
+  type Subject,
+  type Tallies,
+  type Votes,
+  type VoteTally,
+} from './discussion.ts';
+import { stepId, type GameMoment } from '../agenda/agenda.ts';
+import type { ClassState } from '../../base/class.ts';
+import { splitInstanceId } from '#shared/engine/judge/instances.ts';
+import { currentTraits } from '../agenda/step-traits.ts';
+import type { ClassQuestion } from '../../base/questions.ts';
+
+/** A step with a concept has a shortlist too. */
+export function isDiscussStep({ plan }: ClassState): boolean {
+  const { votes } = currentTraits(plan);
+  return votes === 'shortlist' || votes === 'concept';
+}
+
+export const isVotingStep = ({ plan }: ClassState): boolean => currentTraits(plan).votes !== null;
+
+export function discussionsOfMeeting({ discussions, meeting }: ClassState): readonly Discussion[] {
+  return discussions.filter((discussion) => discussion.meeting === meeting);
+}
+
+const TALLIES = memo<VoteTally>();
+
+/** The wrong option with the most votes in both rounds together. Null if nobody chose one. */
+export function commonestWrongOption(outcome: {
+  question: ClassQuestion;
+  first: VoteTally;
+  second: VoteTally;
+}): string | null {
+  const { question, first, second } = outcome;
+  const votesFor = (id: string): number => (first[id] ?? 0) + (second[id] ?? 0);
+  const wrong = question.options.map(({ id }) => id).filter((id) => id !== question.key && votesFor(id) > 0);
+  return wrong.toSorted((a, b) => votesFor(b) - votesFor(a))[0] ?? null;
+}
+
+export function tallyVotes(votes: Votes): VoteTally {
+  return TALLIES([votes], () => {
+    const tally: Record<string, number> = {};
+    for (const option of votes.values()) tally[option] = (tally[option] ?? 0) + 1;
+    return tally;
+  });
+}
+
+export function talliesIn(state: ClassState): ReadonlyMap<number, Tallies> {
+  return discussionsOfMeeting(state).reduce(
+    (all, { number, first, second }) =>
+      withEntry(all, number, { first: tallyVotes(first), second: tallyVotes(second) }),
+    state.tallies ?? new Map<number, Tallies>(),
+  );
+}
+
+/** The questions that have been opened at the current step. They are there again, with their votes, when the class returns. */
+export function discussionsOfStep(state: ClassState): readonly Discussion[] {
+  const id = stepId(state.plan);
+  return isVotingStep(state) ? discussionsOfMeeting(state).filter(({ step }) => step === id) : [];
+}
+
+/** A discussion lasts until the next one opens, the instructor returns to the shortlist, or the class leaves the step. */
+export function currentDiscussion(state: ClassState): Discussion | null {
+  return discussionsOfStep(state).findLast(({ aside }) => aside !== true) ?? null;
+}
+
+/** Whether the open question's answer is still hidden. At the shortlist: whether that of any question opened at this step is. */
+export function isAnswerSecret(state: ClassState): boolean {
+  const current = currentDiscussion(state);
+  return (current === null ? discussionsOfStep(state) : [current]).some(({ stage }) => stage !== 'revealed');
+}
+
+export const wasRevealed = ({ stage, seen }: Discussion): boolean => stage === 'revealed' || seen === true;
+
+export function stageBefore({ stage, skipped }: Discussion): DiscussionStage | null {
+  return stage === 'revealed' && skipped === true ? 'first-vote' : (STAGES[STAGES.indexOf(stage) - 1] ?? null);
+}
+
+export function filmView({ played }: ClassState, { film, origin, stage, shot = null }: Discussion): FilmView | null {
+  const shots = stage === 'first-vote' ? film?.before : stage === 'revealed' ? film?.after : undefined;
+  if (shots === undefined || origin === null) return null;
+  const { session, seq, seat } = origin;
+  const stored = splitInstanceId(session).game;
+  return played.findLast((game) => game.session === stored)?.gone === false
+    ? { session, seq, seat, shots, shot }
+    : null;
+}
+
+/** The class is watching the film that leads up to the question, so the phones don't offer the vote yet. */
+export function isWatchingFilm(state: ClassState, discussion: Discussion): boolean {
+  return discussion.stage === 'first-vote' && (filmView(state, discussion)?.shot ?? null) !== null;
+}
+
+export function stageAfter(stage: DiscussionStage): DiscussionStage | null {
+  return STAGES[STAGES.indexOf(stage) + 1] ?? null;
+}
+
+export function highlightedMoment({ highlight, meeting, plan }: ClassState): string | null {
+  return highlight?.meeting === meeting && highlight.step === stepId(plan) ? highlight.moment : null;
+}
+
+export function votingRoundOf(stage: DiscussionStage): 'first' | 'second' | null {
+  return stage === 'first-vote' ? 'first' : stage === 'second-vote' ? 'second' : null;
+}
+
+export const isSameMoment = (one: GameMoment, other: GameMoment): boolean =>
+  one.session === other.session && one.seq === other.seq && one.seat === other.seat;
+
+/** Identifies a moment. The id stays the same when the shortlist is computed again. */
+export function momentId({ question, origin }: Subject): string {
+  return origin === null ? `generated ${question.concept}` : `${origin.session} ${origin.seq} ${origin.seat}`;
+}

@@ -1,0 +1,203 @@
+/** A class's list of meetings. No change to it affects the meeting that students are in. */
+import { selectableProtocols, type Outlined } from '../../engine/game/outline.ts';
+import { findProtocol } from '../../engine/game/protocol-id.ts';
+import { grouped, withEntry, withItem } from '../base/collections.ts';
+import type { ClassPart } from '../base/part.ts';
+import type { ClassEvent, ClassState, CommandOf } from '../base/class.ts';
+import { done, refuse, type ClassDecision } from '../base/decision.ts';
+import {
+  MAX_DATES,
+  MAX_MEETINGS,
+  type DateChange,
+  type MeetingKey,
+  type MeetingAgenda,
+  type MeetingSummary,
+  type PreparedMeeting,
+  type Schedule,
+} from './meeting.ts';
+import { withIds, type Agenda, type MeetingStep, type StoredStep } from './agenda/agenda.ts';
+import { digestOf } from './agenda/concurrent-edits.ts';
+import { findMeeting, meetingsIn, meetingSummaries, positionIn, withKnownDay } from './meeting-list.ts';
+import { sittingOf } from './sittings.ts';
+import { firstStepRefusal } from './steps/table.ts';
+
+interface MeetingList {
+  state: {
+    readonly name?: string | undefined;
+    /** The latest agenda of each meeting that the class has left. For the current meeting, `plan` applies instead. */
+    readonly plans?: ReadonlyMap<number, Agenda['steps']>;
+    /** The agenda with which each sitting ended, by its number. No later edit changes it. */
+    readonly taught?: ReadonlyMap<number, Agenda['steps']>;
+    /** By number, each meeting's topic and the id under which it was prepared. */
+    readonly labels?: ReadonlyMap<number, { readonly id?: string; readonly topic: string | null }>;
+    /** The meetings that the class has yet to reach, in order. */
+    readonly upcoming?: readonly PreparedMeeting[];
+    readonly schedule?: Schedule;
+    /** Increases with every edit of `plans` or `upcoming`, so that a page can tell when to fetch an agenda again. */
+    readonly planEdits?: number;
+  };
+  /** `seen` and `replaces` are what the sender saw. The command is refused if a colleague has changed that since. */
+  commands:
+    | { readonly type: 'name-class'; readonly name: string | null; readonly seen?: string | null }
+    | {
+        readonly type: 'set-topic';
+        readonly meeting: MeetingKey;
+        readonly topic: string | null;
+        readonly seen?: string | null;
+      }
+    | { readonly type: 'set-dates'; readonly dates: readonly DateChange[] }
+    | (PreparedMeeting & { readonly type: 'add-meeting' })
+    /** Null moves it to the end. */
+    | { readonly type: 'move-meeting'; readonly meeting: string; readonly before: string | null }
+    | { readonly type: 'remove-meeting'; readonly meeting: string; readonly replaces?: string };
+  /** An event names a meeting by its number if it has one. */
+  events:
+    | { readonly type: 'class-named'; readonly name: string | null }
+    | { readonly type: 'topic-set'; readonly meeting: MeetingKey; readonly topic: string | null }
+    | { readonly type: 'dates-set'; readonly dates: readonly DateChange[] }
+    /** Replaces the prepared meeting with this id, or else goes at the end. */
+    | (PreparedMeeting & { readonly type: 'meeting-prepared' })
+    | { readonly type: 'meeting-revised'; readonly meeting: number; readonly steps: readonly MeetingStep[] }
+    | { readonly type: 'meeting-moved'; readonly meeting: string; readonly before: string | null }
+    | { readonly type: 'meeting-removed'; readonly meeting: string };
+}
+
+declare module '../base/class.ts' {
+  interface DeclaredParts {
+    meetingList: MeetingList;
+  }
+}
+
+export const meetingListPart: ClassPart<MeetingList> = {
+  state: {},
+  commands: {
+    'name-class': (state, { name, seen }) => rename(state.name ?? null, name, seen, { type: 'class-named', name }),
+    'set-topic'(state, { meeting, topic, seen }) {
+      const found = findMeeting(meetingsIn(state), meeting);
+      if (found === undefined) return refuse('unknown-meeting');
+      return rename(found.topic, topic, seen, { type: 'topic-set', meeting: found.number ?? found.key, topic });
+    },
+    /** Any section name is allowed, up to a limit, because a copied class has dates for sections that aren't on its roster yet. */
+    'set-dates'(state, { dates: sent }) {
+      const meetings = meetingSummaries(state);
+      if (sent.some(({ meeting }) => findMeeting(meetings, meeting) === undefined)) return refuse('unknown-meeting');
+      const dates = sent.map((one) => withKnownDay(one, findMeeting(meetings, one.meeting)?.dates));
+      const schedule = rescheduled(meetings, dates);
+      if (schedule.flat().length > MAX_DATES) return refuse('too-many-dates');
+      const isSame = digestOf(schedule) === digestOf(meetings.map((one) => one.dates ?? []));
+      return isSame ? done() : done({ type: 'dates-set', dates });
+    },
+    'add-meeting'(state, command, { protocols }) {
+      const { id, topic, protocol, steps } = command;
+      if (findMeeting(meetingsIn(state), id) !== undefined) return refuse('changed-meanwhile');
+      if (meetingsIn(state).length >= MAX_MEETINGS) return refuse('too-many-meetings');
+      return ifFitting(protocols, command, { type: 'meeting-prepared', id, topic, protocol, steps });
+    },
+    'move-meeting'(state, { meeting, before }) {
+      const found = findMeeting(meetingsIn(state), meeting);
+      if (found === undefined) return refuse('unknown-meeting');
+      if (found.number !== null) return refuse('changed-meanwhile');
+      if (before !== null && !state.upcoming?.some(({ id }) => id === before)) return refuse('changed-meanwhile');
+      return before === meeting ? done() : done({ type: 'meeting-moved', meeting, before });
+    },
+    'remove-meeting'(state, command) {
+      const found = findMeeting(meetingsIn(state), command.meeting);
+      if (found === undefined) return done();
+      if (found.number !== null || isStale(command, found.steps)) return refuse('changed-meanwhile');
+      return done({ type: 'meeting-removed', meeting: command.meeting });
+    },
+  },
+  events: {
+    'class-named': (_, { name }) => ({ name: name ?? undefined }),
+    'topic-set': ({ upcoming = [], labels }, { meeting, topic }) =>
+      typeof meeting === 'string'
+        ? { upcoming: upcoming.map((one) => (one.id === meeting ? { ...one, topic } : one)) }
+        : { labels: withEntry(labels, meeting, { ...labels?.get(meeting), topic }) },
+    'dates-set': (state, { dates }) => ({ schedule: rescheduled(meetingSummaries(state), dates) }),
+    'meeting-prepared': ({ upcoming = [], planEdits = 0 }, { id, topic, protocol, steps }) => ({
+      planEdits: planEdits + 1,
+      upcoming: withItem(upcoming, { id, topic, protocol, steps }),
+    }),
+    'meeting-revised': ({ plans, planEdits = 0 }, { meeting, steps }) => ({
+      planEdits: planEdits + 1,
+      plans: withEntry(plans, meeting, steps),
+    }),
+    'meeting-moved'({ upcoming = [] }, event) {
+      const moved = upcoming.filter(({ id }) => id === event.meeting);
+      const others = upcoming.filter(({ id }) => id !== event.meeting);
+      const at = others.findIndex(({ id }) => id === event.before);
+      return { upcoming: others.toSpliced(at === -1 ? others.length : at, 0, ...moved) };
+    },
+    'meeting-removed'(state, { meeting }) {
+      const { upcoming = [], schedule } = state;
+      const position = positionIn(meetingSummaries(state), meeting);
+      return {
+        upcoming: upcoming.filter(({ id }) => id !== meeting),
+        ...(schedule && { schedule: schedule.filter((_, i) => i + 1 !== position) }),
+      };
+    },
+  },
+  follows: {
+    /** The class keeps the meeting's agenda, and a prepared meeting gets its number. */
+    'meeting-ended'(state, event) {
+      const { upcoming = [], labels } = state;
+      const plans = withEntry(state.plans, sittingOf(state).meeting, state.plan.steps);
+      const taught = withEntry(state.taught, state.meeting, state.plan.steps);
+      const prepared = upcoming.find(({ id }) => id === event.prepared);
+      if (prepared === undefined) return { plans, taught };
+      return {
+        plans,
+        taught,
+        upcoming: upcoming.filter((one) => one !== prepared),
+        labels: withEntry(labels, event.next?.meeting ?? event.meeting + 1, { id: prepared.id, topic: prepared.topic }),
+      };
+    },
+  },
+};
+
+/** Sets the agenda of a meeting other than the current one. A past one may still be held by another section, or be copied. */
+export function reviseMeeting(
+  protocols: Outlined,
+  state: ClassState,
+  key: MeetingKey,
+  command: CommandOf<'set-steps'>,
+): ClassDecision {
+  const found = findMeeting(meetingsIn(state), key);
+  if (found === undefined) return refuse('unknown-meeting');
+  if (isStale(command, found.steps)) return refuse('unknown-step');
+  const { steps, protocol = found.protocol } = command;
+  const plan = { topic: found.topic, protocol, steps };
+  if (found.number === null) return ifFitting(protocols, plan, { type: 'meeting-prepared', id: String(key), ...plan });
+  if (protocol !== found.protocol) return refuse('meeting-begun');
+  return ifFitting(protocols, plan, { type: 'meeting-revised', meeting: found.number, steps });
+}
+
+export function isStale({ replaces }: Pick<CommandOf<'set-steps'>, 'replaces'>, steps: readonly StoredStep[]): boolean {
+  return replaces !== undefined && replaces !== digestOf(withIds(steps));
+}
+
+function rename(
+  current: string | null,
+  wanted: string | null,
+  seen: string | null | undefined,
+  event: ClassEvent,
+): ClassDecision {
+  if (wanted === current) return done();
+  return seen === undefined || seen === current ? done(event) : refuse('changed-meanwhile');
+}
+
+function ifFitting(protocols: Outlined, plan: MeetingAgenda, event: ClassEvent): ClassDecision {
+  const protocol = findProtocol(selectableProtocols(protocols), plan);
+  const fault = protocol === undefined ? 'not-offered' : firstStepRefusal(protocol.outline, plan.steps);
+  return fault ? refuse(fault) : done(event);
+}
+
+function rescheduled(meetings: readonly MeetingSummary[], changes: readonly DateChange[]): Schedule {
+  const byPosition = grouped(changes, ({ meeting }) => [positionIn(meetings, meeting)]);
+  return meetings.map(({ dates = [] }, i) => {
+    const bySection = new Map([...dates, ...(byPosition.get(i + 1) ?? [])].map((one) => [one.section, one]));
+    return [...bySection.values()].flatMap(({ section, at, day }) =>
+      at === null ? [] : { section, at, ...(day !== undefined && { day }) },
+    );
+  });
+}

@@ -1,0 +1,72 @@
+/** The games that a class has played, and what each counts towards. */
+import { scopeKey, type Activity, type Scope } from '../../evidence/evidence.ts';
+import type { GradebookState } from '../../evidence/mark-pair.ts';
+import type { ClassState } from '../../base/class.ts';
+import { campaignOutline, type Outlined, type Outline } from '#shared/engine/game/outline.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { gameKindIn } from '../agenda/step-traits.ts';
+
+/** The periods after which an instructor can have games deleted. */
+export const DELETING_DAYS = [7, 30] as const;
+/** The period that a view gives for what is kept until somebody deletes it, because JSON has no Infinity. */
+export const FOR_GOOD = 36_500;
+/** The values of `keep`. */
+export const KEEP_DAYS = [...DELETING_DAYS, 90, 365] as const;
+
+export interface ClassGameEntry {
+  readonly round: number;
+  readonly room: string;
+  readonly session: string;
+  /** The number that its room had in the meeting, and the night that it was. */
+  readonly roomNumber?: number;
+  readonly night?: number;
+  /** Which of its room's battles it was, from 1. */
+  readonly battle?: number;
+  /** Present if the games of its step count as one activity. */
+  readonly activity?: Activity;
+  /** The start time in milliseconds since 1970. Null if it was not recorded. */
+  readonly at: number | null;
+  readonly lesson: string | null;
+  /** The game was deleted because its retention period ended. */
+  readonly gone: boolean;
+  /** The number of the assignment, for games that were attempts at one. */
+  readonly assignment?: number;
+}
+
+export function findClassGame({ played }: ClassState, session: string): ClassGameEntry | null {
+  return played.find((one) => one.session === session && !one.gone) ?? null;
+}
+
+/** Whether an earlier release has graded games of this scope. Its rule then continues to give the scope's grade. */
+export function hasLegacyGrades({ played, marking, term }: ClassState, scope: Scope): boolean {
+  if ('meeting' in scope && (scope.meeting > 1 || term.legacyGrades !== null)) return scope.meeting === 1;
+  const wanted = 'assignment' in scope ? scope.assignment : undefined;
+  return played.some(({ session, assignment }) => assignment === wanted && !marking.games.has(session));
+}
+
+/** Whether an earlier release's grades for the first meeting are not stored yet, and so still depend on its games. */
+export function hasUnstoredGrades(state: ClassState): boolean {
+  return state.term.legacyGrades === null && hasLegacyGrades(state, { meeting: 1 });
+}
+
+/** The games of an earlier release belong to the first meeting. */
+export function scopeOfGame({ games }: GradebookState, { session, assignment }: ClassGameEntry): Scope {
+  return games.get(session)?.scope ?? (assignment === undefined ? { meeting: 1 } : { assignment });
+}
+
+export function sessionsIn({ played, marking }: ClassState, scope: Scope): readonly string[] {
+  const key = scopeKey(scope);
+  return played.flatMap((game) => (scopeKey(scopeOfGame(marking, game)) === key && !game.gone ? [game.session] : []));
+}
+
+export function hasSittingBegun(state: ClassState): boolean {
+  return state.plan.since !== null || sessionsIn(state, { meeting: state.meeting }).length > 0;
+}
+
+/** What the rooms play at the moment: the meeting's protocol or, in a `missions` step, its campaign. */
+export function outlineInPlay(protocols: Outlined, state: ClassState): Outline {
+  const { outline } = protocolIn(protocols, state.settings.room);
+  return gameKindIn(state.plan) === 'nights' && state.plan.roads !== undefined
+    ? campaignOutline(protocols, outline)
+    : outline;
+}

@@ -1,0 +1,322 @@
+/** A vote on the instructor's own question, and a discussion of moments from the games or of a concept. */
+import * as v from 'valibot';
+import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
+import {
+  AGENDA_LIMITS,
+  momentsOfStep,
+  namedConcept,
+  stepId,
+  type DiscussStep,
+  type VoteStep,
+} from '../agenda/agenda.ts';
+import { questionOnConcept } from '../discussion/concept-question.ts';
+import { discussionWithReasons } from '../discussion/reason-views.ts';
+import { keyOwnQuestion, withoutKey, type ClassQuestion } from '../../base/questions.ts';
+import {
+  currentDiscussion,
+  discussionsOfMeeting,
+  discussionsOfStep,
+  filmView,
+  highlightedMoment,
+  isDiscussStep,
+  isVotingStep,
+  momentId,
+  votingRoundOf,
+  stageAfter,
+  stageBefore,
+  talliesIn,
+  wasRevealed,
+} from '../discussion/open-discussion.ts';
+import {
+  momentSchema,
+  ownQuestionSchema,
+  stepSchema,
+  type ActivityRules,
+  type StepRules,
+  type SubjectSource,
+} from './step-rules.ts';
+import { expectedVoters, isVoteInMarks, leaveVote, voteActivityOf, revealVote } from './vote-marks.ts';
+import { withEntry, without } from '../../base/collections.ts';
+import type { ClassPart, Deciding } from '../../base/part.ts';
+import type { ClassCommand, ClassEvent, ClassState, CommandOf } from '../../base/class.ts';
+import { done, refuse, type ClassDecision, type DecisionContext } from '../../base/decision.ts';
+import type { Discussion, DiscussionStage, GameFootage, Subject, Tallies } from '../discussion/discussion.ts';
+import type { Student } from '../../base/people.ts';
+
+interface Discussions {
+  state: {
+    readonly discussions: readonly Discussion[];
+    /** The results of past sittings' discussions, by number. A snapshot drops the votes themselves. */
+    readonly tallies?: ReadonlyMap<number, Tallies>;
+    /** The entry of a discussion's shortlist that the instructor last highlighted. */
+    readonly highlight?: { readonly meeting: number; readonly step: string; readonly moment: string | null };
+  };
+  commands:
+    /** Opens the next question, unless one other than `after` is open already. An `after` of 0 means no question. */
+    | { readonly type: 'discuss'; readonly after: number }
+    /** Does nothing unless `stage` is one ahead or one back, so a double press moves once. `skip` reveals after the first vote. */
+    | {
+        readonly type: 'advance-discussion';
+        readonly discussion: number;
+        readonly stage: DiscussionStage;
+        readonly skip?: true;
+      }
+    /** Sets question `after` aside (0 for none). Highlights entry `moment`: the default if null, or that question if omitted. */
+    | { readonly type: 'show-shortlist'; readonly after: number; readonly moment?: string | null }
+    /** Opens the step's concept or else the highlighted entry, unless a question is open. `ask` skips the entry's film. */
+    | { readonly type: 'open-moment'; readonly ask?: true }
+    /** Says whether students may write a reason with their second vote on this question. */
+    | { readonly type: 'take-reasons'; readonly discussion: number; readonly on: boolean }
+    /** Shows a frame of the film. Null shows the question. */
+    | { readonly type: 'show-shot'; readonly discussion: number; readonly shot: number | null };
+  /** Replaces the student's earlier vote in the same round. */
+  studentCommands: {
+    readonly type: 'vote';
+    readonly discussion: number;
+    /** Without it, the vote counts in whichever round is open when it arrives. */
+    readonly round?: 'first' | 'second';
+    readonly option: string;
+  };
+  events:
+    | (Subject & GameFootage & { readonly type: 'discussion-opened'; readonly since?: number })
+    | { readonly type: 'discussion-resumed'; readonly discussion: number; readonly since?: number }
+    | { readonly type: 'shortlist-shown'; readonly moment: string | null }
+    /** The instructor's question has a new key or explanation, and keeps its votes. */
+    | { readonly type: 'vote-corrected'; readonly question: ClassQuestion }
+    /** `since`: when the film gave way to the first vote, in milliseconds since 1970. */
+    | { readonly type: 'shot-shown'; readonly shot: number | null; readonly since?: number }
+    | { readonly type: 'reasons-taken'; readonly on: boolean }
+    | { readonly type: 'discussion-advanced'; readonly stage: DiscussionStage }
+    | { readonly type: 'discussion-voted'; readonly student: Student; readonly option: string };
+}
+
+declare module '../../base/class.ts' {
+  interface DeclaredParts {
+    discussionPart: Discussions;
+  }
+}
+
+export const discussionPart: ClassPart<Discussions> = {
+  state: { discussions: [] },
+  commands: {
+    discuss: openQuestion,
+    'open-moment': openQuestion,
+    'show-shortlist'(state, command, context) {
+      if (!isDiscussStep(state)) return refuse('no-discussion');
+      const discussion = currentDiscussion(state);
+      const { after, moment = discussion && momentId(discussion) } = command;
+      const isShown = discussion === null && highlightedMoment(state) === moment;
+      return isShown || (discussion?.number ?? 0) !== after
+        ? done()
+        : done(...leaveVote(state, context.now), { type: 'shortlist-shown', moment });
+    },
+    'show-shot'(state, { discussion: number, shot }, context) {
+      if (!isDiscussStep(state)) return refuse('no-discussion');
+      const discussion = currentDiscussion(state);
+      const film = discussion?.number === number ? filmView(state, discussion) : null;
+      const isNew = film !== null && film.shot !== shot && (shot === null || shot in film.shots);
+      const opensVote = shot === null && discussion?.stage === 'first-vote';
+      return isNew ? done({ type: 'shot-shown', shot, ...(opensVote && { since: context.now }) }) : done();
+    },
+    'take-reasons'(state, { discussion: number, on }) {
+      if (!isVotingStep(state)) return refuse('no-discussion');
+      const isNew = currentDiscussion(state)?.number === number && on !== (discussionWithReasons(state) !== null);
+      return isNew ? done({ type: 'reasons-taken', on }) : done();
+    },
+    'advance-discussion'(state, { discussion: number, stage, skip }, context) {
+      if (!isVotingStep(state)) return refuse('no-discussion');
+      const discussion = currentDiscussion(state);
+      if (discussion?.number !== number) return done();
+      const ahead = skip === true && discussion.stage === 'first-vote' ? 'revealed' : stageAfter(discussion.stage);
+      if (stage !== ahead && stage !== stageBefore(discussion)) return done();
+      return done(
+        { type: 'discussion-advanced', stage },
+        ...(stage === 'revealed' ? revealVote(state, discussion, context.now) : []),
+      );
+    },
+  },
+  studentCommands: {
+    vote(state, vote, { by: student }) {
+      const { discussion: number, option } = vote;
+      const discussion = currentDiscussion(state);
+      const round = discussion?.number === number ? votingRoundOf(discussion.stage) : null;
+      if (discussion === null || round === null || (vote.round ?? round) !== round)
+        return { ok: false, code: 'vote-closed' };
+      if (!discussion.question.options.some(({ id }) => id === option)) return { ok: false, code: 'no-such-option' };
+      const isSame = discussion[round].get(student) === option;
+      return { ok: true, events: isSame ? [] : [{ type: 'discussion-voted', student, option }] };
+    },
+  },
+  events: {
+    'discussion-opened'({ discussions, meeting, plan }, { question, origin, film, table, since }) {
+      const opened: Discussion = {
+        number: discussions.length + 1,
+        meeting,
+        step: stepId(plan),
+        question,
+        origin,
+        ...(table && { table }),
+        ...(since !== undefined && { since }),
+        stage: 'first-vote',
+        first: new Map(),
+        second: new Map(),
+      };
+      return { discussions: [...discussions, film === undefined ? opened : { ...opened, film, shot: 0 }] };
+    },
+    'discussion-resumed': (state, { discussion, since }) => ({ discussions: resumed(state, discussion, since) }),
+    'shortlist-shown': (state, { moment }) => ({
+      highlight: { meeting: state.meeting, step: stepId(state.plan), moment },
+      discussions: resumed(state, 0),
+    }),
+    'vote-corrected': (state, { question }) => withCurrent(state, () => ({ question })),
+    'reasons-taken': (state, { on }) => withCurrent(state, () => ({ takesReasons: on })),
+    'shot-shown': (state, { shot, since }) =>
+      withCurrent(state, () => ({ shot, ...(since !== undefined && { since }) })),
+    'discussion-advanced': (state, event) =>
+      withCurrent(state, ({ stage, film, skipped = false }) => {
+        const skips = stage === 'first-vote' && event.stage === 'revealed';
+        return {
+          stage: event.stage,
+          ...(film !== undefined && { shot: null }),
+          ...(skips !== skipped && { skipped: skips }),
+          ...(stage === 'revealed' && { seen: true }),
+        };
+      }),
+    'discussion-voted': (state, { student, option }) =>
+      withCurrent(state, (discussion) => {
+        const round = votingRoundOf(discussion.stage) ?? 'first';
+        return { [round]: withEntry(discussion[round], student, option) };
+      }),
+  },
+  follows: {
+    // Starting afresh forgets the current meeting's questions, which are the last ones.
+    stepped: ({ discussions, meeting }, { afresh }) =>
+      afresh ? { discussions: discussions.filter((one) => one.meeting !== meeting) } : {},
+    'meeting-ended': (state) => ({ tallies: talliesIn(state) }),
+    deleted: ({ discussions }, { who }) => ({
+      discussions: discussions.map(({ first, second, origin, ...rest }) => ({
+        ...rest,
+        first: without(first, who),
+        second: without(second, who),
+        origin: origin && { ...origin, students: origin.students.filter((one) => !who.includes(one)) },
+      })),
+    }),
+  },
+  trim({ discussions, meeting }) {
+    const none = new Map<string, string>();
+    return {
+      discussions: discussions.map((one) => (one.meeting < meeting ? { ...one, first: none, second: none } : one)),
+    };
+  },
+};
+
+function subjectSource(state: ClassState, command: ClassCommand): SubjectSource | null {
+  const open = currentDiscussion(state)?.number ?? 0;
+  if (command.type === 'open-moment') return open === 0 ? 'highlighted' : null;
+  return command.type === 'discuss' && open === command.after ? 'best' : null;
+}
+
+export function openDiscussion({ subject, now: since }: DecisionContext): readonly ClassEvent[] {
+  if (subject === undefined) return [];
+  return [
+    'resume' in subject
+      ? { type: 'discussion-resumed', discussion: subject.resume, since }
+      : { type: 'discussion-opened', ...subject, since },
+  ];
+}
+
+function openQuestion(
+  state: ClassState,
+  command: CommandOf<'discuss' | 'open-moment'>,
+  context: Deciding,
+): ClassDecision {
+  if (!isDiscussStep(state)) return refuse('no-discussion');
+  if (subjectSource(state, command) === null) return done();
+  const step = state.plan.steps[state.plan.at];
+  const concept = command.type === 'open-moment' ? namedConcept(step) : undefined;
+  if (concept !== undefined) return done(...openConcept(state, concept, context));
+  const opened = openDiscussion(context);
+  const skipsFilm = 'ask' in command || (command.type === 'discuss' && momentsOfStep(step).length > 0);
+  const asked = skipsFilm ? [{ type: 'shot-shown', shot: null } as const] : [];
+  return opened.length === 0 ? done() : done(...leaveVote(state, context.now), ...opened, ...asked);
+}
+
+/** The step draws once for each concept. A question that has votes stays open, even if the concept has been changed since. */
+function openConcept(state: ClassState, concept: Concept, { protocols, now: since }: Deciding): readonly ClassEvent[] {
+  const open = currentDiscussion(state);
+  const drawn = discussionsOfStep(state).find(
+    ({ question, origin }) => origin === null && question.concept === concept,
+  );
+  if (open !== null && (open === drawn || hasVotes(open))) return [];
+  if (drawn !== undefined) return [{ type: 'discussion-resumed', discussion: drawn.number, since }];
+  return [{ type: 'discussion-opened', question: questionOnConcept(protocols, state, concept), origin: null, since }];
+}
+
+const hasVotes = ({ first, second }: Discussion): boolean => first.size + second.size > 0;
+
+/** Sets the step's questions aside, except the one with this number. */
+function resumed(state: ClassState, number: number, since?: number): readonly Discussion[] {
+  const own = discussionsOfStep(state);
+  return state.discussions.map((one) =>
+    own.includes(one) ? { ...one, ...(since !== undefined && { since }), aside: one.number !== number } : one,
+  );
+}
+
+function withCurrent(state: ClassState, change: (current: Discussion) => Partial<Discussion>): Partial<ClassState> {
+  const current = currentDiscussion(state) ?? state.discussions.at(-1);
+  return current ? { discussions: state.discussions.with(current.number - 1, { ...current, ...change(current) }) } : {};
+}
+
+const voting: ActivityRules = {
+  kind: 'vote',
+  open: voteActivityOf,
+  expected(state) {
+    const asked = currentDiscussion(state);
+    // Voters are credited when the vote ends, so until then everyone would seem to have missed it.
+    return asked !== null && (wasRevealed(asked) || isVoteInMarks(state, asked)) ? expectedVoters(state) : [];
+  },
+  isBegun: (_outline, state) => discussionsOfMeeting(state).some(hasVotes),
+  close: (_outline, state, now) => leaveVote(state, now),
+  answeredBy: (command) => (command.type === 'vote' ? [`vote ${command.discussion}`] : []),
+  describe(_protocols, { discussions }, { activity }) {
+    const asked = discussions[Number(activity.split(' ')[1]) - 1];
+    // Students read this too, so omit the key of an unrevealed question, to which the class may yet return.
+    return {
+      kind: 'vote',
+      question: asked ? (wasRevealed(asked) ? asked.question : withoutKey(asked.question)) : null,
+    };
+  },
+};
+
+const reasons = v.exactOptional(v.literal(true));
+
+export const discussStepRules: StepRules<DiscussStep> = {
+  schema: (protocols) =>
+    stepSchema('discuss', {
+      concept: v.exactOptional(v.picklist(allConcepts(protocols))),
+      moments: v.exactOptional(v.pipe(v.array(momentSchema), v.minLength(1), v.maxLength(AGENDA_LIMITS.moments))),
+      reasons,
+    }),
+  // As a meeting's first step, it waits for `open-moment`, because the agenda may still be in preparation.
+  enter: (state, { concept }, context) =>
+    concept === undefined || state.plan.since === null ? [] : openConcept(state, concept, context),
+  activity: voting,
+  subject: subjectSource,
+  // A concept or a debrief was chosen for what the class needed that week.
+  repeat: (step) => ((step.concept ?? step.moments) === undefined ? step : null),
+};
+
+export const voteStepRules: StepRules<VoteStep> = {
+  schema: (protocols) => stepSchema('vote', { question: ownQuestionSchema(protocols), reasons }),
+  // Votes belong to the wording that students saw. After the first vote, an edit can only correct the key, until it is revealed.
+  enter: (state, step, { protocol }) => {
+    const question = keyOwnQuestion(protocol.outline, step.question);
+    const open = currentDiscussion(state);
+    if (JSON.stringify(open?.question) === JSON.stringify(question)) return [];
+    if (open === null || !hasVotes(open)) return [{ type: 'discussion-opened', question, origin: null }];
+    const isSameWording = JSON.stringify(withoutKey(open.question)) === JSON.stringify(withoutKey(question));
+    return isSameWording && open.stage !== 'revealed' && !open.seen ? [{ type: 'vote-corrected', question }] : [];
+  },
+  activity: voting,
+  repeat: () => null,
+};

@@ -1,0 +1,268 @@
+/** The warm-up: every student solves a puzzle alone, and the instructor projects attempts or a model solution. */
+import * as v from 'valibot';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import {
+  allClassPuzzles,
+  classPuzzlesOf,
+  isAttempt,
+  solvesPuzzle,
+  type PuzzleId,
+} from '#shared/learning/puzzles/puzzles.ts';
+import { closeActivity, offerActivity, type OpenActivity } from '../participation/counting.ts';
+import type { ShownAttempt, SolveCommand, TryCommand } from './puzzle-attempts.ts';
+import type { ClassDecision } from '../../base/decision.ts';
+import type { ClassEvent, ClassState, CommandOf } from '../../base/class.ts';
+import { workIn, scopeKey, type Activity, type Portfolio } from '../../evidence/evidence.ts';
+import { contentsOf } from '../../homework/homework.ts';
+import type { RecordId, Student } from '../../base/people.ts';
+import { namedPuzzle, stepId, type Agenda, type StoredStep, type WarmUpStep } from '../agenda/agenda.ts';
+import { stepSchema, type StepRules } from './step-rules.ts';
+import { defaultPuzzle, activityPuzzleOf, stepPuzzleOf } from './puzzle-work.ts';
+import { meetingsIn } from '../meeting-list.ts';
+import { sittingOf, sittingsOf } from '../sittings.ts';
+import { currentTraits } from '../agenda/step-traits.ts';
+import { mapped, withEntry, without } from '../../base/collections.ts';
+import type { ClassPart, Deciding, StudentContext } from '../../base/part.ts';
+
+interface WarmUps {
+  state: {
+    readonly warmUp: WarmUp;
+    /** A separate warm-up for each puzzle that a step of this meeting names. */
+    readonly namedWarmUps?: ReadonlyMap<string, WarmUp> | undefined;
+  };
+  commands:
+    /** Projects moves in the current puzzle. It doesn't say whose they are. */
+    | { readonly type: 'show-attempt'; readonly puzzle: string; readonly attempt: ShownAttempt }
+    | { readonly type: 'show-solution'; readonly on: boolean };
+  studentCommands: SolveCommand | TryCommand;
+  events:
+    | { readonly type: 'warmed-up'; readonly student: Student; readonly moves: readonly string[] }
+    /** With neither a student nor an attempt, it clears the projector. */
+    | { readonly type: 'solution-shown'; readonly student: Student | null; readonly attempt?: ShownAttempt };
+}
+
+export interface WarmUp {
+  /** Each student's shortest solution as move ids, in the order in which they first solved the puzzle. */
+  readonly solutions: ReadonlyMap<Student, readonly string[]>;
+  /** What is on the projector. Only `show-solution` says whose it is. */
+  readonly shown: (ShownAttempt & { readonly student?: Student }) | null;
+}
+
+const NO_WARM_UP: WarmUp = { solutions: new Map(), shown: null };
+
+declare module '../../base/class.ts' {
+  interface DeclaredParts {
+    warmUpPart: WarmUps;
+  }
+}
+
+export const warmUpPart: ClassPart<WarmUps> = {
+  state: { warmUp: NO_WARM_UP },
+  commands: { 'show-attempt': decideShowAttempt, 'show-solution': decideShowSolution },
+  studentCommands: { solve: decideWarmUp, try: decideWarmUp },
+  events: {
+    'warmed-up'(state, { student, moves }) {
+      const { solutions, shown } = currentWarmUp(state);
+      return withWarmUp(state, { solutions: withEntry(solutions, student, moves), shown });
+    },
+    'solution-shown'(state, { student, attempt = null }) {
+      const { solutions } = currentWarmUp(state);
+      const shown = student === null ? attempt : { student, moves: solutions.get(student) ?? [] };
+      return withWarmUp(state, { solutions, shown });
+    },
+  },
+  follows: {
+    'meeting-ended': ({ namedWarmUps }) => ({ warmUp: NO_WARM_UP, namedWarmUps: namedWarmUps && new Map() }),
+    deleted({ warmUp, namedWarmUps }, { who }) {
+      const unsolved = ({ solutions, shown }: WarmUp): WarmUp => ({
+        solutions: without(solutions, who),
+        shown: who.includes(shown?.student ?? '') ? null : shown,
+      });
+      return { warmUp: unsolved(warmUp), namedWarmUps: namedWarmUps && mapped(namedWarmUps, unsolved) };
+    },
+  },
+};
+
+export function currentWarmUp({ plan, warmUp, namedWarmUps }: ClassState): WarmUp {
+  const puzzle = namedPuzzle(plan);
+  return puzzle === undefined ? warmUp : (namedWarmUps?.get(puzzle) ?? NO_WARM_UP);
+}
+
+function withWarmUp(state: ClassState, warmUp: WarmUp): Partial<ClassState> {
+  const puzzle = namedPuzzle(state.plan);
+  if (puzzle === undefined) return { warmUp };
+  return { namedWarmUps: new Map(state.namedWarmUps).set(puzzle, warmUp) };
+}
+
+export const warmUpStepRules: StepRules<WarmUpStep> = {
+  schema: (protocols) => stepSchema('warm-up', { puzzle: v.exactOptional(v.picklist(allClassPuzzles(protocols))) }),
+  approach: (state, at, { protocol }) => nameFreshPuzzle(protocol.outline, state, at),
+  activity: {
+    kind: 'warm-up',
+    open: openWarmUp,
+    expected: ({ students }) => [...students.keys()],
+    close: (_outline, state, now) => closeWarmUp(state, now),
+    file: withSolutions,
+    // A warm-up's activity name includes the puzzle only if the agenda names one, so try both.
+    answeredBy: (command) => ('puzzle' in command ? [`warm-up ${command.puzzle}`, 'warm-up'] : []),
+    describe(protocols, state, { sitting, activity, work }) {
+      const puzzle = activityPuzzleOf(protocols, state, sitting, activity);
+      return { kind: 'warm-up', ...(puzzle !== undefined && { puzzle, solved: activity in (work.solutions ?? {}) }) };
+    },
+  },
+};
+
+/** Adds the current sitting's solutions to their students' other work, so that they are shelved and deleted with it. */
+function withSolutions({ portfolio, meeting, warmUp, namedWarmUps }: ClassState): Portfolio {
+  const named = [...(namedWarmUps ?? [])].map(([puzzle, one]) => [`warm-up ${puzzle}`, one] as const);
+  const before = workIn(portfolio, { meeting });
+  let everyone = before;
+  for (const [activity, { solutions }] of [['warm-up', warmUp] as const, ...named]) {
+    for (const [who, moves] of solutions) {
+      const work = everyone.get(who);
+      if (work) everyone = withEntry(everyone, who, { ...work, solutions: { ...work.solutions, [activity]: moves } });
+    }
+  }
+  return everyone === before ? portfolio : withEntry(portfolio, scopeKey({ meeting }), everyone);
+}
+
+/**
+ * If the step at this index is a warm-up whose default puzzle the class has been given elsewhere, picks an unused puzzle
+ * for it. Once anybody may have seen the default in this meeting, it stays, so that every section gets the same.
+ */
+function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): readonly ClassEvent[] {
+  const { plan } = state;
+  const unnamed = [...plan.steps.keys()].filter((index) => takesDefault(plan.steps[index]));
+  if (!unnamed.includes(at)) return [];
+  const isSeen =
+    sittingsOf(state, sittingOf(state).meeting).length > 1 ||
+    unnamed.some((index) => index === plan.at || plan.finished.includes(stepId(plan, index))) ||
+    [...workIn(state.portfolio, { meeting: state.meeting }).values()].some(({ activities }) => 'warm-up' in activities);
+  const set = puzzlesSet(outline, state);
+  const puzzle = classPuzzlesOf(outline).find((one) => !set.includes(one));
+  if (isSeen || puzzle === undefined || !set.includes(stepPuzzleOf(outline, state, at))) return [];
+  return [{ type: 'planned', steps: plan.steps.map((step, index) => (index === at ? { ...step, puzzle } : step)) }];
+}
+
+const takesDefault = (step: StoredStep | undefined): boolean => step?.kind === 'warm-up' && step.puzzle === undefined;
+
+/** The puzzles already in use: in homework and its drafts, in any agenda, and as the defaults of other meetings that were held. */
+function puzzlesSet(outline: Outline, state: ClassState): readonly string[] {
+  const homework = [
+    ...state.assignments.filter(({ gone }) => !gone),
+    ...(state.drafts ?? []).map((one) => one.homework),
+  ];
+  return [
+    ...homework.flatMap((one) => ('task' in one && one.task.kind !== 'own' ? contentsOf(one.task).items : [])),
+    ...meetingsIn(state).flatMap(({ number, protocol, steps }) => {
+      const [sitting = state.meeting] = number === null ? [] : sittingsOf(state, number);
+      const hadDefault = sitting < state.meeting && protocol === outline.id && steps.some(takesDefault);
+      const named = steps.flatMap((_, at) => namedPuzzle({ steps, at }) ?? []);
+      return named.concat((hadDefault ? defaultPuzzle(outline, state, sitting) : undefined) ?? []);
+    }),
+  ];
+}
+
+export function warmUpActivity(plan: Agenda): Activity {
+  const puzzle = namedPuzzle(plan);
+  return puzzle ? `warm-up ${puzzle}` : 'warm-up';
+}
+
+function openWarmUp({ plan }: ClassState): OpenActivity {
+  return { activity: warmUpActivity(plan), since: plan.since };
+}
+
+export interface WarmUpView {
+  readonly puzzle: PuzzleId;
+  readonly solved: number;
+  /** Null until the instructor projects something. */
+  readonly shown: (ShownAttempt & { readonly name: string | null }) | null;
+}
+
+export interface OwnWarmUp {
+  readonly puzzle: PuzzleId;
+  /** This student's shortest solution. */
+  readonly moves: readonly string[] | null;
+}
+
+function decideWarmUp(
+  state: ClassState,
+  { type, puzzle, moves }: SolveCommand | TryCommand,
+  { protocol, by: student }: StudentContext,
+): ClassDecision {
+  if (puzzle !== openPuzzle(protocol.outline, state)) return { ok: false, code: 'not-offered' };
+  if (type === 'try') {
+    if (!isAttempt([protocol], puzzle, moves)) return { ok: false, code: 'not-offered' };
+    const { activities } = workIn(state.portfolio, { meeting: state.meeting }).get(student) ?? {};
+    // Under the legacy rule of counting, only a solution earns participation.
+    const isEarlier = state.plan.since !== null && state.term.counted?.[state.meeting] === undefined;
+    const earns = !isEarlier && activities?.[warmUpActivity(state.plan)] !== true;
+    return { ok: true, events: earns ? [participation(state, student)] : [] };
+  }
+  if (!solvesPuzzle([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
+  const best = currentWarmUp(state).solutions.get(student);
+  if (best !== undefined && best.length <= moves.length) return { ok: true, events: [] };
+  return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, student)] };
+}
+
+function decideShowSolution(state: ClassState, { on }: CommandOf<'show-solution'>): ClassDecision {
+  const { solutions, shown } = currentWarmUp(state);
+  if (on ? shown?.student !== undefined : shown === null) return { ok: true, events: [] };
+  if (!on) return { ok: true, events: [{ type: 'solution-shown', student: null }] };
+  const [shortest] = [...solutions].toSorted(([, a], [, b]) => a.length - b.length);
+  if (shortest === undefined) return { ok: false, code: 'not-solved' };
+  return { ok: true, events: [{ type: 'solution-shown', student: shortest[0] }] };
+}
+
+function decideShowAttempt(
+  state: ClassState,
+  { puzzle, attempt }: CommandOf<'show-attempt'>,
+  { protocol }: Deciding,
+): ClassDecision {
+  const { moves, at = 0, model = false } = attempt;
+  if (puzzle !== openPuzzle(protocol.outline, state) || at > moves.length || !isAttempt([protocol], puzzle, moves))
+    return { ok: false, code: 'not-offered' };
+  if (model && !solvesPuzzle([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
+  const isShown = JSON.stringify(attempt) === JSON.stringify(currentWarmUp(state).shown);
+  return { ok: true, events: isShown ? [] : [{ type: 'solution-shown', student: null, attempt }] };
+}
+
+/** Passing through a warm-up again must not count against those who came later. */
+function closeWarmUp(state: ClassState, now: number): readonly ClassEvent[] {
+  const { term, meeting, plan, students } = state;
+  const counted = term.counted?.[meeting];
+  if (plan.finished.includes(stepId(plan)) && (counted === undefined || warmUpActivity(plan) in counted)) return [];
+  const turnout = { who: [...students.keys()], anybodyTookPart: currentWarmUp(state).solutions.size > 0 };
+  return closeActivity(state, openWarmUp(state), now, turnout, offerActivity(state, warmUpActivity(plan), turnout.who));
+}
+
+export function warmUpView(
+  outline: Outline,
+  state: ClassState,
+  participant: (student: Student) => { readonly name: string | null; readonly record: RecordId },
+): WarmUpView {
+  const { solutions, shown } = currentWarmUp(state);
+  const solvers = [...solutions.keys()].filter((student) => state.students.has(student));
+  return {
+    puzzle: stepPuzzleOf(outline, state),
+    solved: new Set(solvers.map((student) => participant(student).record)).size,
+    shown:
+      shown &&
+      (shown.student === undefined
+        ? { ...shown, name: null }
+        : { name: participant(shown.student).name, moves: shown.moves }),
+  };
+}
+
+export function ownWarmUp(outline: Outline, state: ClassState, student: Student): OwnWarmUp | null {
+  const puzzle = openPuzzle(outline, state);
+  return puzzle === null ? null : { puzzle, moves: currentWarmUp(state).solutions.get(student) ?? null };
+}
+
+export function openPuzzle(outline: Outline, state: ClassState): PuzzleId | null {
+  return currentTraits(state.plan).hasPuzzle ? stepPuzzleOf(outline, state) : null;
+}
+
+function participation({ meeting, plan }: ClassState, student: Student): ClassEvent {
+  return { type: 'participated', scope: { meeting }, who: [student], activity: warmUpActivity(plan), done: true };
+}

@@ -1,0 +1,172 @@
+/** Where a device goes that has only typed a name: into the record of that name, where it is known only if it is the first. */
+import type { ClassState } from '../../base/class.ts';
+import type { Work } from '../../evidence/evidence.ts';
+import type { Joined } from '../../base/people.ts';
+import { isStudent } from '../students.ts';
+import {
+  isAdmissible,
+  isConfirmed,
+  pairedWith,
+  tokensOf,
+  withoutToken,
+  type Device,
+  type Enrolled,
+} from './devices.ts';
+import { identify, isNameInUse, type SelfIdentification, type TypedNames } from '../roster/identify.ts';
+import {
+  addedTo,
+  isUnusedRecord,
+  partsHeldWith,
+  partWith,
+  recordsIn,
+  rosterOf,
+  withoutPseudonyms,
+  withRecords,
+  type Holding,
+  type Register,
+  type StoredRecord,
+  type StudentRecord,
+} from '../records/records.ts';
+
+/** The person behind a new pseudonym. */
+export interface Newcomer {
+  readonly name: string;
+  /** The hash of a token that is new to the class, or whose device was signed out. */
+  readonly token?: string;
+  /** The stored record that gets the pseudonym. If it is null, a new one is made. */
+  readonly part: StoredRecord | null;
+  /** What is noted in that record. */
+  readonly fields?: Holding & Pick<StoredRecord, 'apart' | 'into' | 'rank' | 'added' | 'joined'>;
+}
+
+export interface Introduction extends SelfIdentification {
+  /** True: they have used this name before. False: they want to be told if somebody has. */
+  readonly returning?: boolean;
+}
+
+export type Placement =
+  | { readonly is: 'ambiguous' | 'mistaken' | 'unlisted' | 'crowded' }
+  /** They must say whether they are one of these students. */
+  | { readonly is: 'taken'; readonly by: readonly StudentRecord[] }
+  /** `record` is the student whose name it is. `evicts`: the pseudonyms of an idle device that must make room first. */
+  | (Newcomer & { readonly is: 'first' | 'later'; readonly record: StudentRecord; readonly evicts?: readonly string[] })
+  | (Newcomer & { readonly is: 'stranger'; readonly record: null; readonly evicts?: undefined });
+
+/** How many devices may be added under one name, and how many of those may have done nothing. */
+const MAX_ADDED = { all: 64, idle: 5 };
+
+export function placeName(enrolled: Enrolled, typed: TypedNames, said: Introduction, joined: Joined): Placement {
+  const { state, register } = enrolled;
+  const { name, namesake = false, returning } = said;
+  const identity = identify(register, typed, said);
+  if (identity.is !== 'settled') return identity;
+  // Under this rule, an identifier in place of a name would show whether it is somebody's.
+  if (state.listedOnly && identity.identified !== null && identity.fits.length === 0) return { is: 'unlisted' };
+  const named = identity.fits.length === 0 && identity.identified ? [identity.identified] : identity.fits;
+  const fits = named.filter((record) => isAdmissible(state, record));
+  const isUsed = (record: StudentRecord): boolean => record.pseudonyms.length > 0 || isConfirmed(enrolled, record);
+  const used = namesake && !identity.isProven ? [] : fits.filter(isUsed);
+  const free = fits.find((record) => !isUsed(record));
+  const since = state.assignments.length || undefined;
+
+  const [record] = used;
+  if (record === undefined) {
+    if (free) return { is: 'first', name, record: free, part: free.parts[0], fields: { since } };
+    const fields = { since, joined, apart: identity.isListed || undefined };
+    return state.listedOnly ? { is: 'unlisted' } : { is: 'stranger', name, record: null, part: null, fields };
+  }
+  const isTold = isNameInUse(name, record, typed.of);
+  const mustAsk = returning === undefined ? free !== undefined : !returning && (isTold || free !== undefined);
+  if (mustAsk && !namesake && (isTold || (identity.identified === null && !identity.isProven)))
+    return { is: 'taken', by: used };
+  const added = { name, record, part: null, fields: { ...addedTo(record), since, joined } };
+  if (hasNoDevice(enrolled, record)) return { ...added, is: 'first' };
+  const fields = { ...added.fields, unknown: true, untold: !isTold || undefined } as const;
+  // A device that was just evicted is in the register until its deletion is durable.
+  const others = record.parts.filter((part) => part.added && !part.pseudonyms.some((who) => state.deleted.has(who)));
+  const idle = (others.length < MAX_ADDED.idle ? [] : others)
+    .filter(({ unknown, holder, id }) => unknown && (holder ?? id) === id)
+    .map((part) => pairedWith(record, part).pseudonyms)
+    .filter((pseudonyms) => isIdle(state, pseudonyms));
+  if (others.length < MAX_ADDED.all && idle.length < MAX_ADDED.idle) return { ...added, is: 'later', fields };
+  return idle[0] ? { ...added, is: 'later', fields, evicts: idle[0] } : { is: 'crowded' };
+}
+
+/** Earlier releases gave no lasting token for homework, so a student who never came to a meeting has work but no device. */
+export function hasNoDevice(enrolled: Enrolled, record: StudentRecord): boolean {
+  const { parts, pseudonyms } = record;
+  return (
+    pseudonyms.every((who) => who.startsWith('p')) &&
+    parts.every(({ devices }) => devices === undefined) &&
+    !isConfirmed(enrolled, record)
+  );
+}
+
+/** Whether the pseudonym has voted, has played, has been marked for a meeting, or has an entry in the portfolio that `isWork`. */
+function hasWorked(state: ClassState, who: string, isWork: (work: Work) => boolean): boolean {
+  const { portfolio, term, attemptRooms, discussions } = state;
+  return (
+    [...portfolio.values()].flatMap((scope) => scope.get(who) ?? []).some(isWork) ||
+    discussions.some(({ first, second }) => first.has(who) || second.has(who)) ||
+    term.ended.some(({ marks, unmarked }) => who in marks || unmarked?.includes(who)) ||
+    [...attemptRooms.values()].some((rooms) => rooms.has(who))
+  );
+}
+
+/** Whether deleting these pseudonyms would lose no work, no attendance and no seat. By default, opening homework is work. */
+function isIdle(
+  state: ClassState,
+  pseudonyms: readonly string[],
+  isWork: (work: Work) => boolean = () => true,
+): boolean {
+  return pseudonyms.every((who) => !state.students.get(who)?.place && !hasWorked(state, who, isWork));
+}
+
+/** Whether nothing but its devices is stored about the student. */
+function isPlain(record: StudentRecord): boolean {
+  return (
+    record.parts.every(({ entry, link, confirmed }) => (entry ?? link ?? confirmed) === undefined) &&
+    isUnusedRecord({ ...record, pseudonyms: [] })
+  );
+}
+
+/** Whether a device has done no more than look around, and nothing else depends on it. It needn't be its name's only one. */
+export function isDisposable(enrolled: Enrolled, { own, record, part, hasProof }: Device): boolean {
+  const isWholeStudent = record.listed === null && own.pseudonyms.length === record.pseudonyms.length;
+  const isAlone = partsHeldWith(record, part).flatMap((one) => tokensOf(enrolled, one)).length === 1;
+  const isBegun = ({ activities, evidence }: Work): boolean =>
+    evidence.length > 0 || Object.values(activities).includes(true);
+  const isUnused = isIdle(enrolled.state, own.pseudonyms, isBegun);
+  return !hasProof && isAlone && isUnused && (!isWholeStudent || isPlain(record));
+}
+
+/** Whether every place is taken. A student with several devices takes one. */
+export function isClassFull(enrolled: Enrolled, mostStudents: number): boolean {
+  const { state } = enrolled;
+  // Students who have left free their places, but their records remain, so the number who have left is limited too.
+  if (state.left.size >= 2 * mostStudents) return true;
+  return state.students.size + state.absent.size >= mostStudents && placeHolders(enrolled).length >= mostStudents;
+}
+
+function placeHolders({ state, register }: Enrolled): readonly StudentRecord[] {
+  return recordsIn(register).filter(({ pseudonyms }) => pseudonyms.some((who) => isStudent(state, who)));
+}
+
+/**
+ * In a full class with a roster, the earliest idle guest makes room for any newcomer. Otherwise made-up names could fill the class,
+ * and then show who is on the roster by who still gets in.
+ */
+export function idleGuestIn(enrolled: Enrolled): StudentRecord | null {
+  if (rosterOf(enrolled.register).length === 0) return null;
+  return placeHolders(enrolled).find((one) => isPlain(one) && isIdle(enrolled.state, one.pseudonyms)) ?? null;
+}
+
+export function withNewcomer(register: Register, who: string, { part, fields, token }: Newcomer): Register {
+  // After a crash, the pseudonym may have been given an empty record of its own.
+  const rest = withoutToken(
+    partWith(register, who)?.id === part?.id ? register : withoutPseudonyms(register, [who]),
+    token,
+  );
+  const own = rest.stored.get(part?.id ?? '') ?? { id: `r${who}`, pseudonyms: [] };
+  return withRecords(rest, [{ ...own, pseudonyms: [...new Set([...own.pseudonyms, who])], ...fields }]);
+}
