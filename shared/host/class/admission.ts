@@ -1,36 +1,21 @@
 /** Lets students' devices into a class: by a typed name, or by a personal link. */
-import type { Joined, Student } from '../../class/model/people.ts';
-import { studentByToken } from '../../class/state/students.ts';
-import {
-  deviceIn,
-  isAdmissible,
-  isLockedOut,
-  isProvisional,
-  leftAs,
-  type Device,
-  type Enrolled,
-} from '../../class/students/devices.ts';
-import { isIdentifierOf, isRespelling } from '../../class/students/identify.ts';
-import {
-  idleGuestIn,
-  isClassFull,
-  isDisposable,
-  placeName,
-  type Introduction,
-  type Newcomer,
-  type Placement,
-} from '../../class/students/newcomers.ts';
-import { nameIn, partsHeldWith, partsOfDevice, withFields, type Register } from '../../class/students/records.ts';
+import type { Joined, Student } from '../../class/base/people.ts';
+import { studentByToken } from '../../class/people/students.ts';
+import { deviceIn, isAdmissible, isLockedOut, isProvisional, leftAs, type Device, type Enrolled } from '../../class/people/devices/devices.ts';
+import { isIdentifierOf, isRespelling } from '../../class/people/roster/identify.ts';
+import { idleGuestIn, isClassFull, isDisposable, placeName, type Introduction, type Newcomer, type Placement } from '../../class/people/devices/newcomers.ts';
+import { nameIn, partsHeldWith, partsOfDevice, withFields, type Register } from '../../class/people/records/records.ts';
 import { withoutNumber } from '../../engine/room/names.ts';
 import { nameTakenRefusal, refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Enrolment } from './enrolment.ts';
-import { withDoubt } from '../../class/students/doubts.ts';
-import { typedUnder, withLinkShown, type Inheritance } from '../../class/students/inheritance.ts';
-import { withWorkMoved } from '../../class/students/merges.ts';
+import { withDoubt } from '../../class/people/devices/doubts.ts';
+import { typedUnder, withLinkShown, type Inheritance } from '../../class/people/devices/inheritance.ts';
+import { withWorkMoved } from '../../class/people/records/merges.ts';
 import type { Pairing } from './pairing.ts';
 import type { PeopleLog, PeopleHooks } from './people-types.ts';
+import { joinedNow } from '../../class/marks/joining.ts';
 
 export type PlacedName = Extract<Placement, Newcomer>;
 

@@ -2,29 +2,20 @@
  * Carries out the changes to students' records that also concern the log or the rooms. The log is always
  * written first, so a crash in between never leaves access that the instructor has withdrawn.
  */
-import type { InternalClassCommand } from '../../class/model/class.ts';
-import type { RecordId, Student } from '../../class/model/people.ts';
-import { digestOf } from '../../class/agenda-edits.ts';
-import { rosterEffect } from '../../class/students/roster-effect.ts';
-import { isIdentifierOf, withCorrections, withRoster } from '../../class/students/identify.ts';
-import { isStudent, studentByToken } from '../../class/state/students.ts';
-import {
-  partIn,
-  personalLinkOf,
-  recordOf,
-  recordsIn,
-  withNewLinks,
-  withRecords,
-  type Register,
-  type StudentRecord,
-} from '../../class/students/records.ts';
-import { UNLISTED, type RosterUpload, type StudentKey } from '../../class/students/roster.ts';
+import type { InternalClassCommand } from '../../class/base/class.ts';
+import type { RecordId, Student } from '../../class/base/people.ts';
+import { digestOf } from '../../class/meetings/agenda/concurrent-edits.ts';
+import { rosterEffect } from '../../class/people/roster/roster-effect.ts';
+import { isIdentifierOf, withCorrections, withRoster } from '../../class/people/roster/identify.ts';
+import { isStudent, studentByToken } from '../../class/people/students.ts';
+import { partIn, personalLinkOf, recordOf, recordsIn, withNewLinks, withRecords, type Register, type StudentRecord } from '../../class/people/records/records.ts';
+import { UNLISTED, type RosterUpload, type StudentKey } from '../../class/people/roster/roster.ts';
 import { MAX_NAMES, sameName, withoutNumber } from '../../engine/room/names.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
-import { isConfirmed, linksIn, REVOKED, withoutDevices, type Enrolled } from '../../class/students/devices.ts';
-import { mergeRecordInto, mergeRecords, separatePseudonym, withWorkMoved } from '../../class/students/merges.ts';
+import { isConfirmed, linksIn, REVOKED, withoutDevices, type Enrolled } from '../../class/people/devices/devices.ts';
+import { mergeRecordInto, mergeRecords, separatePseudonym, withWorkMoved } from '../../class/people/records/merges.ts';
 import type { PeopleLog, PeopleHooks } from './people-types.ts';
 
 export type Edit = (register: Register) => Register;

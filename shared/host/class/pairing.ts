@@ -2,15 +2,16 @@
  * A student adds a device by entering a code that another of theirs shows. Guesses are limited for each code rather than for each
  * address, because a whole class may pair from one address at once, with its share of typos.
  */
-import { PAIRING_MS, type PinOffer } from '../../class/parts/pins.ts';
-import { withPairing } from '../../class/students/pairing.ts';
+import { PAIRING_MS, type PinOffer } from '../../class/people/pins-part.ts';
+import { withPairing } from '../../class/people/devices/pairing.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { takeTokens, type TokenBucket } from '../base/token-bucket.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Enrolment } from './enrolment.ts';
-import { tokensIn, studentAmong, pairedWith } from '../../class/students/devices.ts';
-import { type Register, type StudentRecord, recordOf, partIn } from '../../class/students/records.ts';
+import { tokensIn } from '../../class/people/devices/devices.ts';
+import { studentAmong, pairedWith } from '../../class/students/devices.ts';
+import { recordOf, partIn, type Register, type StudentRecord } from '../../class/students/records.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { PeopleLog } from './people-types.ts';
 

@@ -1,7 +1,7 @@
 /** The teaching team of a running class: who is in it, and the owner's changes to it. */
-import type { ClassState } from '../../class/model/class.ts';
-import { MAX_COLLEAGUES, OWNER, type Colleague, type Teacher, type TeacherId } from '../../class/model/team.ts';
-import { studentByToken, teacherByToken } from '../../class/state/students.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import { MAX_COLLEAGUES, OWNER, type Colleague, type Teacher, type TeacherId } from '../../class/people/team.ts';
+import { studentByToken, teacherByToken } from '../../class/people/students.ts';
 import { sameName, tidyName } from '../../engine/room/names.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Requests } from '../../wire/schemas.ts';
