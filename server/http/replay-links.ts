@@ -7,7 +7,14 @@ import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
 import { DAY_MS } from '#shared/host/class/days.ts';
 import { memberWith } from '#shared/engine/room/state.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
-import { SHARE_DAYS, type SharedLog, type ShareLink, type ShareOptions, type OpenedShare, type ShareRequests } from '#shared/wire/shares.ts';
+import {
+  SHARE_DAYS,
+  type SharedLog,
+  type ShareLink,
+  type ShareOptions,
+  type OpenedShare,
+  type ShareRequests,
+} from '#shared/wire/shares.ts';
 import type { Classes } from '#shared/host/class/classes.ts';
 import type { Limits } from '../limits/limits.ts';
 import { replayFor } from '#shared/host/room/catch-up.ts';

@@ -1,21 +1,21 @@
 /** Carries out the teaching team's changes to one student's marks: overrides, extensions and excuses. */
-import type { RecordId } from '../../class/model/people.ts';
-import { conflictsOf, type CellEdit } from '../../class/students/adjustments.ts';
+import type { RecordId } from '../../class/base/people.ts';
+import { conflictsOf, type CellEdit } from '../../class/people/records/adjustments.ts';
 import {
   adjustCells,
   recordMarkChange,
   recordOf,
   type RecordCommand,
   type StudentRecord,
-} from '../../class/students/records.ts';
-import { isRegisterFull } from '../../class/students/stored-records.ts';
+} from '../../class/people/records/records.ts';
+import { isRegisterFull } from '../../class/people/records/stored-records.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
-import { hasLegacyGrades } from '../../class/state/games.ts';
+import { hasLegacyGrades } from '../../class/meetings/rooms/games.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
-import type { Authorship } from '../../class/model/team.ts';
-import { excusesFor } from '../../class/marks/counted-work.ts';
+import type { Authorship } from '../../class/people/team.ts';
+import { excusesFor } from '../../class/marks/whose-work/counted-work.ts';
 import type { Enrolment, Edit } from './enrolment.ts';
 import type { MarksLog } from './marks-types.ts';
 

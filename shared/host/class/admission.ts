@@ -1,9 +1,25 @@
 /** Lets students' devices into a class: by a typed name, or by a personal link. */
 import type { Joined, Student } from '../../class/base/people.ts';
 import { studentByToken } from '../../class/people/students.ts';
-import { deviceIn, isAdmissible, isLockedOut, isProvisional, leftAs, type Device, type Enrolled } from '../../class/people/devices/devices.ts';
+import {
+  deviceIn,
+  isAdmissible,
+  isLockedOut,
+  isProvisional,
+  leftAs,
+  type Device,
+  type Enrolled,
+} from '../../class/people/devices/devices.ts';
 import { isIdentifierOf, isRespelling } from '../../class/people/roster/identify.ts';
-import { idleGuestIn, isClassFull, isDisposable, placeName, type Introduction, type Newcomer, type Placement } from '../../class/people/devices/newcomers.ts';
+import {
+  idleGuestIn,
+  isClassFull,
+  isDisposable,
+  placeName,
+  type Introduction,
+  type Newcomer,
+  type Placement,
+} from '../../class/people/devices/newcomers.ts';
 import { nameIn, partsHeldWith, partsOfDevice, withFields, type Register } from '../../class/people/records/records.ts';
 import { withoutNumber } from '../../engine/room/names.ts';
 import { nameTakenRefusal, refused, type Refused } from '../../wire/refusal.ts';
@@ -15,7 +31,6 @@ import { typedUnder, withLinkShown, type Inheritance } from '../../class/people/
 import { withWorkMoved } from '../../class/people/records/merges.ts';
 import type { Pairing } from './pairing.ts';
 import type { PeopleLog, PeopleHooks } from './people-types.ts';
-import { joinedNow } from '../../class/marks/joining.ts';
 
 export type PlacedName = Extract<Placement, Newcomer>;
 

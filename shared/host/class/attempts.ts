@@ -6,7 +6,18 @@ import type { ClassState } from '../../class/base/class.ts';
 import type { Assignment, Attempt, Worksheet, WorkTerms } from '../../class/homework/homework.ts';
 import type { Person } from '../../class/base/people.ts';
 import { isPlayed, playedIn } from '../../class/base/protocol.ts';
-import { assignmentIn, attemptByToken, attemptRefusal, attemptsAt, attemptToEvict, conceptsFor, hasBegun, lessonOf, worksheetByToken, worksheetRefusal } from '../../class/homework/assignments.ts';
+import {
+  assignmentIn,
+  attemptByToken,
+  attemptRefusal,
+  attemptsAt,
+  attemptToEvict,
+  conceptsFor,
+  hasBegun,
+  lessonOf,
+  worksheetByToken,
+  worksheetRefusal,
+} from '../../class/homework/assignments.ts';
 import { findClassGame } from '../../class/meetings/rooms/games.ts';
 import { examOf, type Lesson } from '../../learning/lessons/lesson.ts';
 import { roomStream, sessionStream } from '../base/stream-names.ts';

@@ -1,12 +1,29 @@
 /** Keeps a class quick to open: it takes snapshots, moves finished work to caches ("shelves"), and loads those on request. */
 import { scopeKey, workIn, type Scope } from '../../class/evidence/evidence.ts';
-import { EMPTY_SHELF, scopesOf, workToArchive, addToShelf, withoutArchived, withShelfRecalled, withWork, type ArchiveShelf } from '../../class/marks/shelves.ts';
+import {
+  EMPTY_SHELF,
+  scopesOf,
+  workToArchive,
+  addToShelf,
+  withoutArchived,
+  withShelfRecalled,
+  withWork,
+  type ArchiveShelf,
+} from '../../class/marks/shelves.ts';
 import { trimClassState } from '../../class/whole/class.ts';
 import type { ClassState } from '../../class/base/class.ts';
 import { chunksSize, type Append } from '../base/store.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassDeps } from './deps.ts';
-import { readShelf, replayClass, writeShelf, writeSnapshot, type Snapshot, type StoredLog, type StoredShelf } from './snapshots.ts';
+import {
+  readShelf,
+  replayClass,
+  writeShelf,
+  writeSnapshot,
+  type Snapshot,
+  type StoredLog,
+  type StoredShelf,
+} from './snapshots.ts';
 import { storedScopes } from '../../class/meetings/sittings.ts';
 import type { Shelves } from './shelves.ts';
 

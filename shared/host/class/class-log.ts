@@ -1,7 +1,13 @@
 /** The log of a whole class: its state, the commands that append to it, and whose budget each command is charged to. */
 import { lateMissEvent, withMisses } from '../../class/meetings/participation/misses.ts';
 import type { Activity } from '../../class/evidence/evidence.ts';
-import type { ClassCommand, ClassEvent, ClassState, InternalClassCommand, StudentCommand } from '../../class/base/class.ts';
+import type {
+  ClassCommand,
+  ClassEvent,
+  ClassState,
+  InternalClassCommand,
+  StudentCommand,
+} from '../../class/base/class.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import { EventStream, type StreamLength } from '../base/event-stream.ts';
 import { LogBudget, type BudgetPayer } from '../base/log-budget.ts';

@@ -1,9 +1,18 @@
 /** The personal data of a class: the names that people typed, and the register. No log contains them, so they can be deleted. */
 import { salvagedRegister, type CheckedRows } from '../../class/people/records/damaged-records.ts';
 import { identify, type IdentityMatch, type SelfIdentification } from '../../class/people/roster/identify.ts';
-import { isDamaged, nameIn, recordOf, recordsIn, rosterOf, withoutPseudonyms, type NameOf, type Register, type StudentRecord } from '../../class/people/records/records.ts';
-import type { Person } from '../../class/model/people.ts';
-import type { RecordId } from '../../class/base/people.ts';
+import {
+  isDamaged,
+  nameIn,
+  recordOf,
+  recordsIn,
+  rosterOf,
+  withoutPseudonyms,
+  type NameOf,
+  type Register,
+  type StudentRecord,
+} from '../../class/people/records/records.ts';
+import type { Person, RecordId } from '../../class/base/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/people/roster/roster.ts';
 import type { ClassState } from '../../class/base/class.ts';
 import { registerFromRows, rowsOfRegister } from '../../class/people/records/stored-records.ts';

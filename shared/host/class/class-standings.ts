@@ -11,8 +11,8 @@ import { sessionsIn } from '../../class/meetings/rooms/games.ts';
 import { storedScopes } from '../../class/meetings/sittings.ts';
 import type { StudentRecord } from '../../class/people/records/records.ts';
 import { evidenceViews, type StudentWorkView } from '../../wire/marks-view.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import type { ClassProtocols } from '../../class/protocol.ts';
+import type { ClassState } from '../../class/base/class.ts';
+import type { ClassProtocols } from '../../class/base/protocol.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { Shelves } from './shelves.ts';
 

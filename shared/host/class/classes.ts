@@ -24,7 +24,7 @@ import type { OnCommit } from '../base/stream-writer.ts';
 import { NewerStream } from '../base/log-version.ts';
 import { DamagedStream } from '../base/store.ts';
 import { classCodesOfAccount } from './team-accounts.ts';
-import { peopleIn } from '../../class/state/assignments.ts';
+import { peopleIn } from '../../class/homework/assignments.ts';
 
 /** A `trial` is a rehearsal that was opened without a password. It stores no pictures, and lasts a day. */
 export type ClassKind = 'real' | 'rehearsal' | 'trial';

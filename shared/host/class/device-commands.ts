@@ -8,7 +8,18 @@ import { withApproval, type Enrolled } from '../../class/people/devices/devices.
 import { joinedNow } from '../../class/marks/joining.ts';
 import { EVERY_COLUMN, type MarkChange } from '../../class/people/records/mark-history.ts';
 import { withDevicesReturned, withOriginNoted, withWorkMoved } from '../../class/people/records/merges.ts';
-import { nameIn, partIn, partsOfDevice, recordMarkChange, recordOf, withFields, withRecords, type DeviceCommand, type Register, type StudentRecord } from '../../class/people/records/records.ts';
+import {
+  nameIn,
+  partIn,
+  partsOfDevice,
+  recordMarkChange,
+  recordOf,
+  withFields,
+  withRecords,
+  type DeviceCommand,
+  type Register,
+  type StudentRecord,
+} from '../../class/people/records/records.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';

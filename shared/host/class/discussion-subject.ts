@@ -1,11 +1,24 @@
 /** Draws up the shortlist of a discussion, from the current meeting's games or a debrief's moments. */
 import { isPlayed, meetingProtocol, type PlayedProtocol } from '../../class/base/protocol.ts';
-import { discussionsOfMeeting, discussionsOfStep, highlightedMoment, momentId } from '../../class/meetings/discussion/open-discussion.ts';
+import {
+  discussionsOfMeeting,
+  discussionsOfStep,
+  highlightedMoment,
+  momentId,
+} from '../../class/meetings/discussion/open-discussion.ts';
 import type { SubjectToOpen, Subject } from '../../class/meetings/discussion/discussion.ts';
 import type { GameMoment } from '../../class/meetings/agenda/agenda.ts';
 import { debriefMoments, momentsToCome, sittingOfGame } from '../../class/meetings/discussion/debrief.ts';
 import { candidateMomentsIn, type CandidateMoment } from '../../class/meetings/discussion/candidate-moments.ts';
-import { filmAround, FEWEST_MOMENTS, pickBestMoments, momentQuestions, subjectOfMove, type MomentQuestion, type RankedSubject } from '../../class/meetings/discussion/instructive-moments.ts';
+import {
+  filmAround,
+  FEWEST_MOMENTS,
+  pickBestMoments,
+  momentQuestions,
+  subjectOfMove,
+  type MomentQuestion,
+  type RankedSubject,
+} from '../../class/meetings/discussion/instructive-moments.ts';
 import { conceptsToCome, questionAgainst, refutedBefore } from '../../class/meetings/discussion/follow-up.ts';
 import { sessionsIn } from '../../class/meetings/rooms/games.ts';
 import { memo } from '../../class/base/collections.ts';
@@ -16,7 +29,14 @@ import type { Failure } from '../../engine/replay/diagnosis.ts';
 import { sightsIn } from '../../engine/room/state.ts';
 import { NEWEST_GENERATOR, versionedSeed } from '../../learning/questions/question.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
-import { logUnreadable, readGame, readParts, stoppedMovesIn, type ReadGame, type ReadingGames } from './finished-games.ts';
+import {
+  logUnreadable,
+  readGame,
+  readParts,
+  stoppedMovesIn,
+  type ReadGame,
+  type ReadingGames,
+} from './finished-games.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 import type { MeetingsLog, MeetingsHooks } from './meetings-types.ts';
 

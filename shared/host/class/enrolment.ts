@@ -8,7 +8,16 @@ import { digestOf } from '../../class/meetings/agenda/concurrent-edits.ts';
 import { rosterEffect } from '../../class/people/roster/roster-effect.ts';
 import { isIdentifierOf, withCorrections, withRoster } from '../../class/people/roster/identify.ts';
 import { isStudent, studentByToken } from '../../class/people/students.ts';
-import { partIn, personalLinkOf, recordOf, recordsIn, withNewLinks, withRecords, type Register, type StudentRecord } from '../../class/people/records/records.ts';
+import {
+  partIn,
+  personalLinkOf,
+  recordOf,
+  recordsIn,
+  withNewLinks,
+  withRecords,
+  type Register,
+  type StudentRecord,
+} from '../../class/people/records/records.ts';
 import { UNLISTED, type RosterUpload, type StudentKey } from '../../class/people/roster/roster.ts';
 import { MAX_NAMES, sameName, withoutNumber } from '../../engine/room/names.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';

@@ -1,7 +1,15 @@
 /** Marks the finished games of a class. The evidence goes into the class's log, so that it outlives the records. */
 import { activityByStudent, lastMinutePlayers, type GameActivity } from '../../class/marks/games/activity-by-person.ts';
 import { SHORTEST_ACTIVITY_MS } from '../../class/meetings/participation/counting.ts';
-import { hasEvidence, workIn, type Activity, type Evidence, type EvidenceEvent, type ActivityMiss, type Scope } from '../../class/evidence/evidence.ts';
+import {
+  hasEvidence,
+  workIn,
+  type Activity,
+  type Evidence,
+  type EvidenceEvent,
+  type ActivityMiss,
+  type Scope,
+} from '../../class/evidence/evidence.ts';
 import type { CommandOf } from '../../class/base/class.ts';
 import type { Student } from '../../class/base/people.ts';
 import { evidenceInGame, evidenceInMeeting, type GameParticipation } from '../../class/marks/games/game-evidence.ts';

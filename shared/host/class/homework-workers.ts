@@ -4,7 +4,16 @@ import type { CommandOf } from '../../class/base/class.ts';
 import type { Starter, Worksheet, WorkTerms } from '../../class/homework/homework.ts';
 import type { Person } from '../../class/base/people.ts';
 import { isAssignedTo, starterOf, worksheetByToken } from '../../class/homework/assignments.ts';
-import { deviceIn, isAdmissible, isProvisional, pairedWith, shownIdOf, trustIn, trustOf, type Device } from '../../class/people/devices/devices.ts';
+import {
+  deviceIn,
+  isAdmissible,
+  isProvisional,
+  pairedWith,
+  shownIdOf,
+  trustIn,
+  trustOf,
+  type Device,
+} from '../../class/people/devices/devices.ts';
 import { nextPerson, orphanedWork, personFor, personToContinue, type Doing } from '../../class/homework/persons.ts';
 import type { Introduction, Newcomer } from '../../class/people/devices/newcomers.ts';
 import { partIn, type StoredRecord, type StudentRecord } from '../../class/people/records/records.ts';

@@ -1,5 +1,5 @@
 /** What the code for a class's meetings is given by the whole. */
-import type { ClassEvent, ClassState, InternalClassCommand } from '../../class/model/class.ts';
+import type { ClassEvent, ClassState, InternalClassCommand } from '../../class/base/class.ts';
 import type { Room } from '../room/room.ts';
 import type { ShelvedLog } from './shelves.ts';
 

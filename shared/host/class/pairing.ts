@@ -9,9 +9,8 @@ import { takeTokens, type TokenBucket } from '../base/token-bucket.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Enrolment } from './enrolment.ts';
-import { tokensIn } from '../../class/people/devices/devices.ts';
-import { studentAmong, pairedWith } from '../../class/students/devices.ts';
-import { recordOf, partIn, type Register, type StudentRecord } from '../../class/students/records.ts';
+import { tokensIn, studentAmong, pairedWith } from '../../class/people/devices/devices.ts';
+import { recordOf, partIn, type Register, type StudentRecord } from '../../class/people/records/records.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { PeopleLog } from './people-types.ts';
 

@@ -1,7 +1,7 @@
 /** What the code for a class's people is given by the whole. */
-import type { ClassEvent, ClassState, InternalClassCommand } from '../../class/model/class.ts';
-import type { Joined, Person } from '../../class/model/people.ts';
-import type { StudentRecord } from '../../class/students/records.ts';
+import type { ClassEvent, ClassState, InternalClassCommand } from '../../class/base/class.ts';
+import type { Joined, Person } from '../../class/base/people.ts';
+import type { StudentRecord } from '../../class/people/records/records.ts';
 import type { ClassLog } from './log.ts';
 
 export type PeopleLog = ClassLog<ClassState, ClassEvent, InternalClassCommand>;

@@ -1,10 +1,10 @@
 /** Carries out the teaching team's commands about a student's record, which reach into every subject. */
-import { peopleIn } from '../../class/state/assignments.ts';
-import type { InternalClassCommand } from '../../class/model/class.ts';
-import type { RecordId } from '../../class/model/people.ts';
-import { withoutWaitingFor } from '../../class/students/accounts.ts';
-import { changesTo } from '../../class/students/adjustments.ts';
-import { isStudent } from '../../class/state/students.ts';
+import { peopleIn } from '../../class/homework/assignments.ts';
+import type { InternalClassCommand } from '../../class/base/class.ts';
+import type { RecordId } from '../../class/base/people.ts';
+import { withoutWaitingFor } from '../../class/people/records/accounts.ts';
+import { changesTo } from '../../class/people/records/adjustments.ts';
+import { isStudent } from '../../class/people/students.ts';
 import {
   recordMarkChange,
   recordOf,
@@ -13,13 +13,13 @@ import {
   type RecordCommand,
   type Register,
   type StudentRecord,
-} from '../../class/students/records.ts';
+} from '../../class/people/records/records.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassNames } from './class-names.ts';
-import type { Authorship } from '../../class/model/team.ts';
+import type { Authorship } from '../../class/people/team.ts';
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
-import { EVERY_COLUMN } from '../../class/students/mark-history.ts';
-import { unmergeRecord } from '../../class/students/merges.ts';
+import { EVERY_COLUMN } from '../../class/people/records/mark-history.ts';
+import { unmergeRecord } from '../../class/people/records/merges.ts';
 import type { MarkAdjustments } from './adjustments.ts';
 import type { WholeLog } from './class-log.ts';
 import type { DeviceCommands } from './device-commands.ts';

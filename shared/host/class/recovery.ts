@@ -14,7 +14,7 @@ import { classStream, roomStream, rosterStream } from '../base/stream-names.ts';
 import { pseudonymsIn } from './class-names.ts';
 import { readClass, type ReadingDeps } from './snapshots.ts';
 import { accountTiesIn } from './team-accounts.ts';
-import { peopleIn } from '../../class/state/assignments.ts';
+import { peopleIn } from '../../class/homework/assignments.ts';
 
 export interface StoredClassSummary {
   readonly code: string;

@@ -1,5 +1,5 @@
 /** How a subject reaches the finished work that `ClassArchive` has moved out of the state. */
-import type { Scope } from '../../class/model/evidence.ts';
+import type { Scope } from '../../class/evidence/evidence.ts';
 import type { ClassLog } from './log.ts';
 
 export interface Shelves<State> {

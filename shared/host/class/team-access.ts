@@ -1,15 +1,15 @@
 /** Which students, games and rooms each member of the teaching team may see, and which sittings they may run. */
-import { hasRole, type Teacher } from '../../class/model/team.ts';
-import { findClassGame } from '../../class/state/games.ts';
-import { teacherByToken } from '../../class/state/students.ts';
+import { hasRole, type Teacher } from '../../class/people/team.ts';
+import { findClassGame } from '../../class/meetings/rooms/games.ts';
+import { teacherByToken } from '../../class/people/students.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomAccess } from '../room/room-view.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
-import { isMeetingOn, sittingOf, sittingsAttended } from '../../class/state/sittings.ts';
-import type { Sitting } from '../../class/model/sections.ts';
-import { debriefMoments } from '../../class/state/debrief.ts';
+import { isMeetingOn, sittingOf, sittingsAttended } from '../../class/meetings/sittings.ts';
+import type { Sitting } from '../../class/base/sections.ts';
+import { debriefMoments } from '../../class/meetings/discussion/debrief.ts';
 import type { MeetingsLog } from './meetings-types.ts';
 
 export class TeamAccess {
