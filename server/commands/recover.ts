@@ -5,8 +5,8 @@ import {
   recoverClass,
   summariseClass,
   type StoredClassSummary,
-} from '#shared/host/class/recovery.ts';
-import type { ReadingDeps } from '#shared/host/class/snapshots.ts';
+} from '#shared/host/class/whole/recovery.ts';
+import type { ReadingDeps } from '#shared/host/class/whole/snapshots.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { findJoinCode } from '#shared/wire/altered-links.ts';
 import type { Config } from '../config.ts';

@@ -9,7 +9,7 @@ import { personSeated, type Seated } from '#shared/engine/game/events.ts';
 import type { GameHeader } from '#shared/engine/game/header.ts';
 import { hasMove, timesIn } from '#shared/engine/game/record.ts';
 import { gameLabelIn } from '#shared/engine/room/battle-set.ts';
-import { playedGames } from '#shared/host/class/class-views.ts';
+import { playedGames } from '#shared/host/class/whole/views.ts';
 import { storedRecord } from '#shared/host/room/verdict-cache.ts';
 import type { PlayedGame } from '#shared/wire/class-view.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';

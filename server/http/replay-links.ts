@@ -4,7 +4,7 @@ import { stripPseudonyms, type RecordEvent } from '#shared/engine/game/record.ts
 import type { PlayerEvent } from '#shared/engine/game/redact.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
-import { DAY_MS } from '#shared/host/class/days.ts';
+import { DAY_MS } from '#shared/host/class/base/days.ts';
 import { memberWith } from '#shared/engine/room/state.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type OpenedShare,
   type ShareRequests,
 } from '#shared/wire/shares.ts';
-import type { Classes } from '#shared/host/class/classes.ts';
+import type { Classes } from '#shared/host/class/whole/classes.ts';
 import type { Limits } from '../limits/limits.ts';
 import { replayFor } from '#shared/host/room/catch-up.ts';
 import type { Rooms } from '#shared/host/room/rooms.ts';

@@ -22,7 +22,7 @@ import { RESTORE_REQUEST, restoreKeyring, SAVE_REQUEST, saveKeyring } from './ke
 import { makeLink, shareOfferFor, openSignedLink, type ShareDeps } from './replay-links.ts';
 import { servePictures, uploadPicture } from './pictures.ts';
 import { PICTURE_LIMITS } from '#shared/files/picture.ts';
-import type { Classes } from '#shared/host/class/classes.ts';
+import type { Classes } from '#shared/host/class/whole/classes.ts';
 
 export interface RoutesOptions {
   readonly store: Store;

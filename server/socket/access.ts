@@ -3,10 +3,10 @@
  * command doesn't compile without a row. A handler that answers an assistant with students filters them by `caller.sees`.
  */
 import { hasRole, type TeamRole } from '#shared/class/people/team.ts';
-import type { Classroom } from '#shared/host/class/classroom.ts';
+import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
-import type { ClassViewer } from '#shared/host/class/class-presence.ts';
+import type { ClassViewer } from '#shared/host/class/base/presence.ts';
 import { meetingSummaries } from '#shared/class/meetings/meeting-list.ts';
 import { teacherByToken } from '#shared/class/people/students.ts';
 import type { Sitting } from '#shared/class/base/sections.ts';

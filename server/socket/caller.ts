@@ -1,8 +1,8 @@
 /** The caller on one socket. It rate-limits and dispatches requests, and tracks the entered rooms and class. */
 import * as v from 'valibot';
 import { DamagedStream } from '#shared/host/base/store.ts';
-import { INSTRUCTOR, type ClassSubscriber, type ClassViewerId } from '#shared/host/class/class-presence.ts';
-import type { Classroom } from '#shared/host/class/classroom.ts';
+import { INSTRUCTOR, type ClassSubscriber, type ClassViewerId } from '#shared/host/class/base/presence.ts';
+import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { RawJson } from '#shared/host/base/json-text.ts';
 import { sendResult, type HandlerReply, type Result } from '#shared/host/requests/result.ts';
 import { EnteredRooms, type SubscribingClient } from '#shared/host/requests/entered-rooms.ts';

@@ -1,6 +1,6 @@
 /** Who needs the server password to start a class. */
 import { timingSafeEqual } from 'node:crypto';
-import type { ClassKind } from '#shared/host/class/classes.ts';
+import type { ClassKind } from '#shared/host/class/whole/classes.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
 import type { SignInSettings } from '../sign-in/settings.ts';

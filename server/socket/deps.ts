@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import type { Classes } from '#shared/host/class/classes.ts';
+import type { Classes } from '#shared/host/class/whole/classes.ts';
 import type { Rooms } from '#shared/host/room/rooms.ts';
 import type { VerdictCache } from '#shared/host/room/verdict-cache.ts';
 import type { DiskBudget } from '../limits/disk-budget.ts';

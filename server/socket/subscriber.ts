@@ -8,7 +8,7 @@ import type { ClientToServer, LogFrame, EjectReason, ServerToClient, VerdictFram
 import { isAtServer } from '../system/network-addresses.ts';
 import type { RawJson } from '#shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '#shared/host/room/room-presence.ts';
-import type { ClassSubscriber } from '#shared/host/class/class-presence.ts';
+import type { ClassSubscriber } from '#shared/host/class/base/presence.ts';
 import type { DeputyHost } from '#shared/host/room/room-view.ts';
 
 export type Socket = BareSocket<ClientToServer, ServerToClient>;

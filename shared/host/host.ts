@@ -5,8 +5,8 @@
 import { isTeachable } from '../class/base/protocol.ts';
 import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import type { Registry } from './base/registry.ts';
-import { Classes } from './class/classes.ts';
-import type { Classroom } from './class/classroom.ts';
+import { Classes } from './class/whole/classes.ts';
+import type { Classroom } from './class/whole/classroom.ts';
 import { trustedTime } from './base/clock-history.ts';
 import type { HostDeps } from './base/deps.ts';
 import { Outages } from './base/outages.ts';
@@ -16,7 +16,7 @@ import { createRoomHost, type RoomHost } from './room-host.ts';
 import { Room } from './room/room.ts';
 import type { Rooms } from './room/rooms.ts';
 import { classStream } from './base/stream-names.ts';
-import { legacyGradesOf } from './class/single-grades.ts';
+import { legacyGradesOf } from './class/marks/single-grades.ts';
 
 export interface Host extends RoomHost {
   readonly classes: Classes;

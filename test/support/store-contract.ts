@@ -1,7 +1,7 @@
 /** What every store must do, whatever it keeps its streams in. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { NO_CLASS } from '#shared/class/whole/class.ts';
-import { readClass, writeSnapshot } from '#shared/host/class/snapshots.ts';
+import { readClass, writeSnapshot } from '#shared/host/class/whole/snapshots.ts';
 import type { Append, Store } from '#shared/host/base/store.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 

@@ -2,7 +2,7 @@
  * Handlers for admission that another person grants: to recover a membership after a lost token, or to enter a room.
  * Before admission, they reveal only whether a name is in use. `join` and `attend` reveal that too.
  */
-import { Classroom } from '#shared/host/class/classroom.ts';
+import { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
 import { inRoom } from '#shared/host/requests/room-requests.ts';
 import type { Room } from '#shared/host/room/room.ts';

@@ -5,11 +5,16 @@ import { isOverridden, shownIdOf } from '#shared/class/people/devices/devices.ts
 import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
 import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
 import type { Person } from '#shared/class/base/people.ts';
-import type { WorkerCaller } from '#shared/host/class/homework-workers.ts';
-import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
-import type { Classroom } from '#shared/host/class/classroom.ts';
+import type { WorkerCaller } from '#shared/host/class/homework/workers.ts';
+import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
+import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { worksheetView, type WorksheetView } from '#shared/class/homework/worksheets.ts';
-import { assignmentCard, attemptViews, deadlineView, worksheetResults } from '#shared/host/class/assignment-views.ts';
+import {
+  assignmentCard,
+  attemptViews,
+  deadlineView,
+  worksheetResults,
+} from '#shared/host/class/homework/assignment-views.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Worksheet } from '#shared/class/homework/homework.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';

@@ -1,5 +1,5 @@
 import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/base/people.ts';
-import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
+import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import { refused } from '#shared/wire/refusal.ts';

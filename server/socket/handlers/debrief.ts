@@ -2,7 +2,7 @@
 import { isAnswerSecret } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
 import type { DebriefSubscriber, DebriefPresenter } from '#shared/host/base/debrief-presenter.ts';
-import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
+import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import type { EnteredRoom } from '#shared/host/requests/entered-rooms.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';

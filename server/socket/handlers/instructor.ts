@@ -25,7 +25,7 @@ import type { Subject } from '#shared/class/meetings/discussion/discussion.ts';
 import { findMeeting } from '#shared/class/meetings/meeting-list.ts';
 import { meetingView } from '#shared/wire/meeting-view.ts';
 import { attendanceAt } from '#shared/class/marks/attendance.ts';
-import { recapView } from '#shared/host/class/recap-views.ts';
+import { recapView } from '#shared/host/class/recap/views.ts';
 import { ticketHolderIn, withCountedVotes } from '#shared/class/marks/whose-work/meeting-work.ts';
 
 /** In characters. This many can arrive over a slow link before the request times out. */

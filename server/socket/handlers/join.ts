@@ -1,6 +1,6 @@
 /** Handlers for opening a room, looking it up by code, and joining it. A member gets a token, and enters with it. */
 import { isInRecess, isMeetingOn } from '#shared/class/meetings/sittings.ts';
-import { publicHomework } from '#shared/host/class/assignment-views.ts';
+import { publicHomework } from '#shared/host/class/homework/assignment-views.ts';
 import type { Room } from '#shared/host/room/room.ts';
 import { newToken } from '../../system/random-ids.ts';
 import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';

@@ -1,7 +1,7 @@
 /** Preconditions that many handlers share: the sender is the instructor, the class code exists, or a name is valid. */
 import type { SelfIdentification } from '#shared/class/people/roster/identify.ts';
-import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
-import type { Classroom } from '#shared/host/class/classroom.ts';
+import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
+import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { isNamesake, sameName, tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Caller } from '../caller.ts';

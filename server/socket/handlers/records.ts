@@ -3,7 +3,7 @@ import { deletionRequests, isStudent } from '#shared/class/people/students.ts';
 import { clashesBetween } from '#shared/class/people/records/adjustments.ts';
 import { recordViews } from '#shared/class/people/records/records.ts';
 import { tidyEntry, withoutDuplicates, type StudentKey } from '#shared/class/people/roster/roster.ts';
-import type { Classroom } from '#shared/host/class/classroom.ts';
+import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
 import { sameName, tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';

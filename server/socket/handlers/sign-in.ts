@@ -2,7 +2,7 @@
 import type { ClassState } from '#shared/class/base/class.ts';
 import { hasRole, OWNER, type TeacherId } from '#shared/class/people/team.ts';
 import { waitingAccountViews } from '#shared/class/people/records/accounts.ts';
-import type { Classroom } from '#shared/host/class/classroom.ts';
+import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { AccountClass } from '#shared/wire/wire.ts';
 import { deriveToken, type SignedInUser } from '../../sign-in/sign-in.ts';

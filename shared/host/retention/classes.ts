@@ -3,10 +3,10 @@ import type { ClassEvent, ClassState } from '../../class/base/class.ts';
 import { scopesOf } from '../../class/marks/shelves.ts';
 import { hasUnstoredGrades } from '../../class/meetings/rooms/games.ts';
 import { classStream, rosterStream, sessionStream } from '../base/stream-names.ts';
-import { removeClass, streamsUsedBy } from '../class/class-removal.ts';
-import { classDays, gameDays, withSchedule } from '../class/retention-policy.ts';
-import { DAY_MS } from '../class/days.ts';
-import { readClass } from '../class/snapshots.ts';
+import { removeClass, streamsUsedBy } from '../class/whole/removal.ts';
+import { classDays, gameDays, withSchedule } from '../class/whole/retention-policy.ts';
+import { DAY_MS } from '../class/base/days.ts';
+import { readClass } from '../class/whole/snapshots.ts';
 import { lastUse, setAllDue, type Sweep } from './review.ts';
 
 /** Resolves to the deleted streams, or to null if the class can't be read. A class in memory stays due. */

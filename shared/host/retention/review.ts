@@ -4,8 +4,8 @@ import type { LegacyGrades } from '../../class/evidence/mark-pair.ts';
 import { latestTimeOf } from '../base/clock-history.ts';
 import type { Downtimes } from '../base/outages.ts';
 import type { ServerStore } from '../base/store.ts';
-import type { DayLimits } from '../class/retention-policy.ts';
-import type { ReadingDeps } from '../class/snapshots.ts';
+import type { DayLimits } from '../class/whole/retention-policy.ts';
+import type { ReadingDeps } from '../class/whole/snapshots.ts';
 
 export interface Sweep extends ReadingDeps {
   readonly store: ServerStore;

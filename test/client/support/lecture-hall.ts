@@ -7,7 +7,7 @@ import { Connection } from '#client/platform/net/connection.svelte.ts';
 import { withPatches } from '#client/platform/net/patched-socket.ts';
 import { playedIn } from '#shared/class/base/protocol.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
-import { ClassPresence } from '#shared/host/class/class-presence.ts';
+import { ClassPresence } from '#shared/host/class/base/presence.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { PoorLine } from './poor-line.ts';
 import { OFFERED_PROTOCOLS } from './render.ts';

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { NO_CLASS } from '#shared/class/whole/class.ts';
 import { scopesOf, workToArchive } from '#shared/class/marks/shelves.ts';
 import { peopleIn } from '#shared/class/homework/assignments.ts';
-import { assignmentViews } from '#shared/host/class/assignment-views.ts';
-import { SNAPSHOT_VERSION } from '#shared/host/class/snapshots.ts';
+import { assignmentViews } from '#shared/host/class/homework/assignment-views.ts';
+import { SNAPSHOT_VERSION } from '#shared/host/class/whole/snapshots.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { withEvent } from '../../support/class-state.ts';
 
@@ -50,7 +50,7 @@ function digestOf(lines) {
 test('the same log gives the same snapshot until the snapshots’ version is raised', () => {
   const lines = LOGS.map((name) => linesOf(name).length);
   const row = JSON.stringify({ lines, digest: digestOf(lines) });
-  const advice = `Raise SNAPSHOT_VERSION in shared/host/class/snapshots.ts, and give the new version this row in DIGESTS: ${row}`;
+  const advice = `Raise SNAPSHOT_VERSION in shared/host/class/whole/snapshots.ts, and give the new version this row in DIGESTS: ${row}`;
   const known = DIGESTS[SNAPSHOT_VERSION];
   expect(known, advice).toBeDefined();
   expect(digestOf(known.lines), advice).toBe(known.digest);

@@ -4,7 +4,7 @@ import {
   INSTRUCTOR,
   type ClassSubscriber,
   type ClassViewerId,
-} from '#shared/host/class/class-presence.ts';
+} from '#shared/host/class/base/presence.ts';
 import type { Clock } from '#shared/host/base/clock.ts';
 import type { ClassView } from '#shared/wire/class-view.ts';
 import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';

@@ -1,7 +1,7 @@
 /** How many views a class sends, and to whom. */
 import { describe, expect, test } from 'vitest';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
-import { ClassPresence, INSTRUCTOR } from '#shared/host/class/class-presence.ts';
+import { ClassPresence, INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 
 /** A class whose students' views have the number of those who wait, and a note from the instructor. */
 function openClass() {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Classroom } from '#shared/host/class/classroom.ts';
+import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import type { Room } from '#shared/host/room/room.ts';
 import { eventsIn } from '#shared/host/room/viewer-stream.ts';
 import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { foldClassLog } from '#shared/host/class/snapshots.ts';
+import { foldClassLog } from '#shared/host/class/whole/snapshots.ts';
 import { LIMITS, limitsFrom } from '#server/limits/limits.ts';
 import { systemClock } from '#server/system/system-clock.ts';
 import { NO_DOWNTIMES } from '#shared/host/base/outages.ts';
@@ -9,7 +9,7 @@ import type { ServerStore } from '#shared/host/base/store.ts';
 import type { ClassEvent } from '#shared/class/base/class.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
-import { retentionAt } from '#shared/host/class/retention-policy.ts';
+import { retentionAt } from '#shared/host/class/whole/retention-policy.ts';
 import { FOR_GOOD } from '#shared/class/meetings/rooms/games.ts';
 
 const DAY = 86_400_000;

@@ -8,7 +8,7 @@ import { systemClock } from '#server/system/system-clock.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { GroupCommit } from '#shared/host/base/group-commit.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
-import { foldClassLog } from '#shared/host/class/snapshots.ts';
+import { foldClassLog } from '#shared/host/class/whole/snapshots.ts';
 import { Forks } from '#shared/host/room/fork.ts';
 import { roomAsOfGame } from '#shared/host/room/room-as-of-game.ts';
 import { gameHeader } from '#shared/engine/room/settings.ts';

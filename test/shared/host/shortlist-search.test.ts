@@ -5,7 +5,7 @@ import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { NO_CLASS } from '#shared/class/whole/class.ts';
 import { judgeGame } from '#shared/host/base/judge-game.ts';
 import { sessionStream } from '#shared/host/base/stream-names.ts';
-import { highlightedSubject, shortlistOf } from '#shared/host/class/discussion-subject.ts';
+import { highlightedSubject, shortlistOf } from '#shared/host/class/meetings/discussion-subject.ts';
 import { headerFor } from '../../support/play.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 

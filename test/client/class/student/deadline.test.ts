@@ -5,7 +5,7 @@ import AssignmentPage from '#client/pages/AssignmentPage.svelte';
 import * as socket from '#client/platform/net/socket-interface.ts';
 import { classCredentials } from '#client/platform/net/student-credentials.ts';
 import { keyOwnQuestion, withoutKey } from '#shared/class/base/questions.ts';
-import { lessonCard } from '#shared/host/class/assignment-views.ts';
+import { lessonCard } from '#shared/host/class/homework/assignment-views.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { refused } from '#shared/wire/refusal.ts';

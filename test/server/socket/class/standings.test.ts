@@ -5,7 +5,7 @@ import { masterySet } from '#shared/class/homework/assignments.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { teamClass } from '../../../support/team-class.ts';
 import { accepted, DAY, entry, TermClass } from '../../../support/term-class.ts';
-import { readShelf } from '#shared/host/class/snapshots.ts';
+import { readShelf } from '#shared/host/class/whole/snapshots.ts';
 
 const WRONG = Array(5).fill(false);
 const RIGHT = Array(10).fill(true);

@@ -3,7 +3,7 @@ import { cleanup, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { m } from '#messages';
 import SeatPicture from '#client/learning/lessons/SeatPicture.svelte';
-import { lessonCard } from '#shared/host/class/assignment-views.ts';
+import { lessonCard } from '#shared/host/class/homework/assignment-views.ts';
 import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
 import { LESSONS } from '../../../../support/built-in-lessons.ts';
 import { canTap, control, notebook, settled, stamps, tap } from '../../../support/desk.ts';

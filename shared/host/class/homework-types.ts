@@ -1,5 +1,0 @@
-/** What the code for a class's homework is given by the whole. */
-import type { ClassEvent, ClassState, InternalClassCommand } from '../../class/base/class.ts';
-import type { ShelvedLog } from './shelves.ts';
-
-export type HomeworkLog = ShelvedLog<ClassState, ClassEvent, InternalClassCommand>;

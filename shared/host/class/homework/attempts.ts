@@ -1,0 +1,284 @@
+/**
+ * Attempts at the assignments of a class. Each has its own room, which is reconciled like the class's other rooms. The
+ * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
+ */
+import type { ClassState } from '#shared/class/base/class.ts';
+import type { Assignment, Attempt, Worksheet, WorkTerms } from '#shared/class/homework/homework.ts';
+import type { Person } from '#shared/class/base/people.ts';
+import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';
+import {
+  assignmentIn,
+  attemptByToken,
+  attemptRefusal,
+  attemptsAt,
+  attemptToEvict,
+  conceptsFor,
+  hasBegun,
+  lessonOf,
+  worksheetByToken,
+  worksheetRefusal,
+} from '#shared/class/homework/assignments.ts';
+import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
+import { examOf, type Lesson } from '#shared/learning/lessons/lesson.ts';
+import { roomStream, sessionStream } from '../../base/stream-names.ts';
+import type { ClassRooms } from '../meetings/rooms.ts';
+import type { ClassDeps } from '../base/deps.ts';
+import type { Room } from '../../room/room.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { hasActed } from '#shared/learning/lessons/decisions.ts';
+import type { LessonRole } from '#shared/learning/lessons/goals.ts';
+import { lessonResultOf } from '#shared/learning/lessons/result.ts';
+import { markScene } from '#shared/learning/lessons/scene-questions.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
+import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
+import type { HomeworkWorkers, WorkRequest } from './workers.ts';
+import type { ClassNames } from '../people/names.ts';
+import type { HomeworkLog } from './types.ts';
+
+export interface AttemptRequest extends WorkRequest {
+  readonly role: LessonRole;
+  /** The id of a lesson on the caller's worksheet. */
+  readonly lesson?: string | undefined;
+}
+
+/** The lesson that an attempt plays. */
+interface AttemptGame {
+  readonly lesson: Lesson;
+  /** The client doesn't have the lesson, so its texts go into the room's settings. */
+  readonly isSent: boolean;
+}
+
+export class Attempts {
+  readonly #log: HomeworkLog;
+  readonly #names: ClassNames;
+  readonly #rooms: ClassRooms;
+  readonly #workers: HomeworkWorkers;
+  readonly #deps: ClassDeps;
+  /** Whether `scoreOld` has already looked for attempts that a stopped server left unscored. */
+  #looked = false;
+
+  constructor(log: HomeworkLog, names: ClassNames, rooms: ClassRooms, workers: HomeworkWorkers, deps: ClassDeps) {
+    this.#log = log;
+    this.#names = names;
+    this.#rooms = rooms;
+    this.#workers = workers;
+    this.#deps = deps;
+  }
+
+  /** A retry with the same token, after a lost response, returns the same attempt. */
+  async begin(request: AttemptRequest): Promise<Attempt | Refused> {
+    const { assignment: number, role, tokenHash: token } = request;
+    const { rooms, wallTime } = this.#deps;
+    if (attemptByToken(this.#log.state, token) === null) {
+      const asked = { assignment: number, role, lesson: request.lesson, at: wallTime() };
+      const refusalFor = (terms: WorkTerms) =>
+        attemptRefusal(this.#log.decided, { ...asked, ...terms, person: '', isExpected: true });
+      const expected = (await this.#workers.prepare(request, refusalFor)) ?? this.#workers.find(request);
+      if ('ok' in expected) return expected;
+      const wish = {
+        ...asked,
+        ...expected.terms,
+        person: expected.person,
+        isExpected: expected.isExpected && !hasBegun(this.#log.decided, number, expected.person),
+      };
+      if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
+      // Checks in advance, so that a refused request creates no room.
+      const reason = attemptRefusal(this.#log.decided, wish);
+      const game = this.#gameFor(request, assignmentIn(this.#log.state, number));
+      if (reason !== null || game === null) return refused(reason ?? 'unknown-assignment');
+      const { link, code } = this.#log.state;
+      const { lesson, isSent } = game;
+      const settings = lessonRoomSettings(playedIn(this.#deps.protocols, lesson), examOf(lesson), isSent);
+      const room = await rooms.open(settings, { code, link, attempt: number });
+      // Somebody else may have taken the last free attempt meanwhile.
+      if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
+      // Somebody else may also have taken the name or the next pseudonym.
+      const found = this.#workers.find(request);
+      if ('ok' in found) return found;
+      const { person, device, by } = found;
+      const refusal = await this.#workers.start(found, {
+        type: 'attempt',
+        ...wish,
+        person,
+        device,
+        by,
+        token,
+        room: room.code,
+      });
+      if (refusal !== null) return refusal;
+    }
+    const attempt = attemptByToken(this.#log.state, token);
+    const room = attempt === null ? null : await rooms.find(attempt.room);
+    if (attempt === null || room === null) return refused('moved');
+    await this.#workers.storeName(attempt.person, request);
+    // The token may have been revoked meanwhile.
+    if (attemptByToken(this.#log.state, token) === null) return refused('bad-token');
+    return (await this.settle(room, attempt)) ?? attempt;
+  }
+
+  /** Begins or continues a worksheet. A retry with the same token returns the same one. */
+  async beginWorksheet(request: WorkRequest): Promise<Worksheet | Refused> {
+    const { assignment, tokenHash: token } = request;
+    if (worksheetByToken(this.#log.state, assignment, token) === null) {
+      const at = this.#deps.wallTime();
+      const refusalFor = (terms: WorkTerms) =>
+        worksheetRefusal(this.#log.decided, { assignment, at, ...terms, person: '', isExpected: true });
+      const found = (await this.#workers.prepare(request, refusalFor)) ?? this.#workers.find(request);
+      if ('ok' in found) return found;
+      const command = {
+        type: 'begin-worksheet',
+        assignment,
+        person: found.person,
+        ...(found.device && { device: found.device }),
+        by: found.by,
+        isExpected: found.isExpected,
+        token,
+        at,
+        concepts: conceptsFor(this.#log.decided, assignment, found.held),
+        ...found.terms,
+      } as const;
+      const refusal = await this.#workers.start(found, command);
+      if (refusal !== null) return refusal;
+    }
+    const sheet = worksheetByToken(this.#log.state, assignment, token);
+    if (sheet !== null) await this.#workers.storeName(sheet.person, request);
+    return sheet ?? refused('moved');
+  }
+
+  /** Reconciles the room with the attempt, and starts its game once everyone is there. */
+  async settle(room: Room, { person, token, role }: Attempt): Promise<Refused | null> {
+    room.classControl.rekeyHost(this.#log.state.link);
+    for (const member of this.#log.decided.members.get(room.code)?.keys() ?? []) room.classControl.rekey(member, token);
+    const [as, seat] = role === 'red' ? (['red', null] as const) : (['player', role] as const);
+    const wanted = [{ student: person, token, as, seat }];
+    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(person) })));
+    this.#rooms.noteMembers(room, wanted);
+    return room.classControl.begin('attempt');
+  }
+
+  /** The assigned lesson, or the one on a worksheet that the request names. */
+  #gameFor(request: AttemptRequest, assignment: Assignment | null): AttemptGame | null {
+    const set = assignment !== null && 'lesson' in assignment ? assignment : null;
+    const lesson = set?.lesson ?? this.#builtIn(request);
+    if (lesson === null) return null;
+    const homework = playedIn(this.#deps.protocols, lesson).lessonFiles?.asHomework(lesson, request.role) ?? lesson;
+    // Pages don't have the built-in lessons of version 1, which stored homework may play.
+    return { lesson: homework, isSent: set?.own === true || lesson.scene === undefined };
+  }
+
+  #builtIn({ lesson }: Pick<AttemptRequest, 'lesson'>): Lesson | null {
+    return lesson === undefined ? null : findBuiltInLesson(this.#deps.protocols, lesson);
+  }
+
+  /** Deletes one abandoned attempt, if there is one. */
+  #makeRoom(assignment: number): void {
+    const { rooms, log } = this.#deps;
+    const spare = attemptToEvict(this.#log.decided, assignment, (code) => rooms.running(code)?.idleFor() ?? Infinity);
+    if (spare === null || spare.session === null) return;
+    const { room, session } = spare;
+    this.#log.runInternal({ type: 'erase', session, due: false }, (refusal) => {
+      if (refusal !== null) return;
+      this.delete({ room, session }).catch((error: unknown) => {
+        log.error({ error, room }, 'failed to delete an abandoned attempt');
+      });
+    });
+  }
+
+  /** Deletes the room and the game of an attempt that is no longer in the log. */
+  async delete({ room: code, session }: Pick<Attempt, 'room' | 'session'>): Promise<void> {
+    const { rooms, store } = this.#deps;
+    const room = rooms.running(code);
+    if (room !== null) await rooms.handOver(room);
+    await store.remove(roomStream(code));
+    if (session !== null) await store.remove(sessionStream(session));
+  }
+
+  /** Revokes the old link in all attempt rooms. Rooms that are not in memory are updated when they are loaded. */
+  rekey(link: string): void {
+    for (const { room } of this.#log.state.attempts.values())
+      this.#deps.rooms.running(room)?.classControl.rekeyHost(link);
+  }
+
+  /** Closes the rooms of attempts to their earlier tokens. Rooms that are not in memory are updated when they are loaded. */
+  revoke(before: ClassState): void {
+    const { attempts, members } = this.#log.state;
+    for (const { room, token } of attempts.values()) {
+      if ((before.attempts.get(room)?.token ?? token) === token) continue;
+      for (const member of members.get(room)?.keys() ?? [])
+        this.#deps.rooms.running(room)?.classControl.rekey(member, token);
+    }
+  }
+
+  /** Deletes this person's name from the rooms of their attempts. */
+  forget(person: Person): void {
+    const { store, log, rooms } = this.#deps;
+    const { attempts, members } = this.#log.decided;
+    for (const { person: whose, room, token } of attempts.values()) {
+      if (whose !== person) continue;
+      const held = rooms.running(room);
+      if (held !== null) held.classControl.rename(token, null);
+      for (const member of held === null ? (members.get(room)?.keys() ?? []) : []) {
+        store.forgetName(roomStream(room), member).catch((error: unknown) => {
+          log.error({ error, room }, 'failed to delete a name');
+        });
+      }
+    }
+  }
+
+  async score(room: Room): Promise<void> {
+    const { protocols, verdicts, wallTime } = this.#deps;
+    const attempt = this.#log.state.attempts.get(room.code);
+    const { session, phase, replies } = room.state;
+    if (attempt?.result !== null || session === null || phase !== 'over') return;
+    const lesson = lessonOf(this.#log.state, attempt) ?? this.#builtIn(attempt);
+    const judged = await verdicts.on(session);
+    const read = readRecord(protocols.filter(isPlayed), await verdicts.record(session));
+    if (lesson === null || judged === null || !read.ok) return;
+    const protocol = playedIn(this.#deps.protocols, lesson);
+    const answers =
+      'scene' in lesson
+        ? markScene(protocol, read.record, attempt.role)
+        : (protocol.teaching.marking.repliesIn?.(read.record, attempt.role, lesson, replies).marks ?? []);
+    const result = {
+      ...lessonResultOf(protocol, lesson, attempt.role, judged.verdict, read.record, answers),
+      ended: (await verdicts.lastAt(session)) ?? wallTime(),
+    };
+    this.#log.runInternal({ type: 'score', room: room.code, result });
+  }
+
+  /**
+   * Older results do not say whether the player made a move, and an attempt without one earns nothing. This adds that
+   * fact from the record, if it is still stored. The marks stay as they were given.
+   */
+  async completeOldResults(assignment: number): Promise<void> {
+    const { protocols, verdicts } = this.#deps;
+    for (const { room, role, session, result } of attemptsAt(this.#log.state, assignment)) {
+      if (result === null || result.acted !== undefined || session === null) continue;
+      if (findClassGame(this.#log.state, session) === null) continue;
+      // A damaged record must not hide the results of everyone else.
+      const read = readRecord(protocols.filter(isPlayed), await verdicts.record(session).catch(() => ''));
+      if (!read.ok) continue;
+      const completed = { ...result, acted: hasActed(playedIn(protocols, read.record.header), role, read.record) };
+      await this.#log.record({ type: 'score', room, result: completed });
+    }
+  }
+
+  /** Scores the attempts whose games ended without a recorded result. */
+  async scoreOld(): Promise<void> {
+    if (this.#looked) return;
+    this.#looked = true;
+    const { rooms, verdicts, log } = this.#deps;
+    const { unscored, attempts } = this.#log.state;
+    for (const room of unscored.keys()) {
+      const session = attempts.get(room)?.session;
+      if (session === undefined || rooms.running(room) !== null) continue;
+      // Loading a room notifies its class, which scores it. An abandoned room is not loaded.
+      const over = session === null || (await verdicts.isOver(session));
+      const read = over ? rooms.find(room) : null;
+      await read?.catch((error: unknown) => {
+        log.error({ error, room }, 'failed to load the room for an attempt');
+      });
+    }
+  }
+}

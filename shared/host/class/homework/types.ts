@@ -1,0 +1,5 @@
+/** What the code for a class's homework is given by the whole. */
+import type { ClassEvent, ClassState, InternalClassCommand } from '#shared/class/base/class.ts';
+import type { ShelvedLog } from '../evidence/shelves.ts';
+
+export type HomeworkLog = ShelvedLog<ClassState, ClassEvent, InternalClassCommand>;

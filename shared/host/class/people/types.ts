@@ -1,0 +1,19 @@
+/** What the code for a class's people is given by the whole. */
+import type { ClassEvent, ClassState, InternalClassCommand } from '#shared/class/base/class.ts';
+import type { Joined, Person } from '#shared/class/base/people.ts';
+import type { StudentRecord } from '#shared/class/people/records/records.ts';
+import type { ClassLog } from '../base/log.ts';
+
+export type PeopleLog = ClassLog<ClassState, ClassEvent, InternalClassCommand>;
+
+/** What it needs of higher subjects. */
+export interface PeopleHooks {
+  /** The pseudonyms under which homework is done, in the durable state. */
+  readonly homeworkPseudonyms: () => ReadonlySet<Person>;
+  /** Renames the member with this token in every room of the meeting. Null deletes the name. */
+  readonly renameInRooms: (token: string, name: string | null) => Promise<void>;
+  /** The meetings and homework that have ended for a student who joins now. */
+  readonly joinedNow: () => Joined;
+  /** Whether any of the record's pseudonyms has work in the gradebook. */
+  readonly hasHandedIn: (record: StudentRecord) => boolean;
+}

@@ -1,0 +1,32 @@
+/** The limits that a class is approaching, for its dashboard. */
+import { MAX_ASSIGNMENTS, MAX_ATTEMPTS, MAX_LESSONS } from '#shared/class/homework/homework.ts';
+import type { ClassState } from '#shared/class/base/class.ts';
+import { homeworkCount } from '#shared/class/homework/assignments.ts';
+import type { LimitWarning } from '#shared/wire/class-view.ts';
+import { assignmentViews } from '../homework/assignment-views.ts';
+import type { ClassDeps } from '../base/deps.ts';
+
+const NEAR = 0.8;
+/** The student limit warns at a higher share, because a class fills at the start of term and then hardly grows. */
+const NEAR_FOR_STUDENTS = 0.9;
+
+/** `size`: the characters that count against `classLog`. */
+export function limitWarnings(
+  { protocols, limits, diskShare }: Pick<ClassDeps, 'protocols' | 'limits' | 'diskShare'>,
+  state: ClassState,
+  size: number,
+): readonly LimitWarning[] {
+  const kept = assignmentViews(protocols, state);
+  const percent = (share: number) => ({ used: Math.min(100, Math.floor(100 * share)), most: 100 });
+  const all: readonly LimitWarning[] = [
+    { limit: 'size', ...percent(size / limits.classLog) },
+    { limit: 'disk', ...percent(diskShare?.() ?? 0) },
+    { limit: 'students', used: state.students.size + state.absent.size, most: limits.students },
+    { limit: 'assignments', used: homeworkCount(state), most: MAX_ASSIGNMENTS },
+    { limit: 'lessons', used: state.lessons.size, most: MAX_LESSONS },
+    ...kept.flatMap(({ assignment, open, attempts: used }) =>
+      open ? [{ limit: 'attempts', assignment, used, most: MAX_ATTEMPTS } as const] : [],
+    ),
+  ];
+  return all.filter(({ limit, used, most }) => used >= most * (limit === 'students' ? NEAR_FOR_STUDENTS : NEAR));
+}

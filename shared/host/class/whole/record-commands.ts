@@ -1,0 +1,143 @@
+/** Carries out the teaching team's commands about a student's record, which reach into every subject. */
+import { peopleIn } from '#shared/class/homework/assignments.ts';
+import type { InternalClassCommand } from '#shared/class/base/class.ts';
+import type { RecordId } from '#shared/class/base/people.ts';
+import { withoutWaitingFor } from '#shared/class/people/records/accounts.ts';
+import { changesTo } from '#shared/class/people/records/adjustments.ts';
+import { isStudent } from '#shared/class/people/students.ts';
+import {
+  recordMarkChange,
+  recordOf,
+  withRecords,
+  type DeviceCommand,
+  type RecordCommand,
+  type Register,
+  type StudentRecord,
+} from '#shared/class/people/records/records.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
+import type { ClassNames } from '../people/names.ts';
+import type { Authorship } from '#shared/class/people/team.ts';
+import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
+import { EVERY_COLUMN } from '#shared/class/people/records/mark-history.ts';
+import { unmergeRecord } from '#shared/class/people/records/merges.ts';
+import type { MarkAdjustments } from '../marks/adjustments.ts';
+import type { WholeLog } from './log.ts';
+import type { DeviceCommands } from '../marks/device-commands.ts';
+import type { Enrolment, Edit } from '../people/enrolment.ts';
+
+interface Parts {
+  readonly log: WholeLog;
+  readonly names: ClassNames;
+  readonly enrolment: Enrolment;
+  readonly adjustments: MarkAdjustments;
+  readonly devices: DeviceCommands;
+}
+
+export class RecordCommands {
+  readonly #log: WholeLog;
+  readonly #names: ClassNames;
+  readonly #enrolment: Enrolment;
+  readonly #adjustments: MarkAdjustments;
+  readonly #devices: DeviceCommands;
+
+  constructor({ log, names, enrolment, adjustments, devices }: Parts) {
+    this.#log = log;
+    this.#names = names;
+    this.#enrolment = enrolment;
+    this.#adjustments = adjustments;
+    this.#devices = devices;
+  }
+
+  run(command: RecordCommand, newLink: () => string, author: Authorship): Promise<Refused | null> {
+    switch (command.type) {
+      case 'approve':
+      case 'let-in':
+      case 'settle':
+      case 'move-work':
+      case 'discard-work':
+        return this.#devices.run(command, author);
+      default:
+        return this.#runOnRecord(command, newLink, author);
+    }
+  }
+
+  async #runOnRecord(
+    command: Exclude<RecordCommand, DeviceCommand>,
+    newLink: () => string,
+    author: Authorship,
+  ): Promise<Refused | null> {
+    const sign = (who: RecordId, action: 'merge' | 'separate') =>
+      this.#names
+        .change((register) => recordMarkChange(register, who, EVERY_COLUMN, { ...author, action }))
+        .then(() => null);
+    if (command.type === 'merge')
+      return (await this.#enrolment.merge(command.from, command.into)) ?? sign(command.into, 'merge');
+    const record = this.#names.recordOf('who' in command ? command.who : command.record);
+    if (record === null) return refused('unknown-student');
+    const { id, pseudonyms } = record;
+    const change = (edit: (register: Register, current: StudentRecord) => Register, ...first: InternalClassCommand[]) =>
+      this.#enrolment.edit(
+        (register) => {
+          const current = recordOf(register, id);
+          return current === null ? register : edit(register, current);
+        },
+        ...first,
+      );
+    switch (command.type) {
+      case 'adjust': {
+        const cells = command.columns.map((column) => ({ column, changes: changesTo(command.adjustment) }));
+        return this.#adjustments.adjust(id, cells, author);
+      }
+      case 'edit':
+        return this.#adjustments.adjust(id, command.cells, author);
+      case 'excuse':
+        return this.#adjustments.excuse(record, command, author);
+      case 'restart':
+        // A stale page must not delete the work of the student into whom this record has since been merged.
+        if (id !== command.record) return refused('changed-meanwhile');
+        return change(
+          (register) =>
+            recordMarkChange(register, id, homeworkColumnId(command.assignment), { ...author, action: 'restart' }),
+          { type: 'homework-restarted', assignment: command.assignment, people: pseudonyms },
+        );
+      case 'keep':
+        return change((register) => register, { type: 'deletion-declined', students: pseudonyms });
+      case 'restored':
+        return change((register, { parts }) =>
+          withRecords(
+            register,
+            parts.map((part) => ({ ...part, damaged: undefined })),
+          ),
+        );
+      case 'unmerge':
+        return (await change((register) => unmergeRecord(register, command.record))) ?? sign(id, 'separate');
+      case 'split':
+        if (record.listed === null && pseudonyms.length === 1) return null;
+        return (await this.#enrolment.split(record, command.who)) ?? sign(id, 'separate');
+      case 'replace-link':
+        return this.#enrolment.replaceLink(id, newLink);
+      case 'delete':
+        // A stale page must not delete the student into whom this record has since been merged.
+        return id === command.record ? this.#delete(record) : refused('unknown-student');
+    }
+  }
+
+  async #delete({ id: own, parts, pseudonyms }: StudentRecord): Promise<Refused | null> {
+    const all = new Set(pseudonyms);
+    const edit: Edit = (register) => {
+      // A device may have been added while the deletion was being stored.
+      const now = recordOf(register, own);
+      for (const who of now?.id === own ? now.pseudonyms : []) all.add(who);
+      const ids = (now?.id === own ? now.parts : parts).map(({ id }) => id);
+      return withRecords(withoutWaitingFor(register, own), [], ids);
+    };
+    const refusal = await this.#enrolment.edit(edit, { type: 'deleted', who: pseudonyms });
+    if (refusal !== null) return refusal;
+    // The student may have arrived or begun homework while the deletion was being stored.
+    const { decided } = this.#log;
+    const people = peopleIn(decided);
+    const late = [...all].filter((who) => people.has(who) || isStudent(decided, who));
+    await this.#names.forget([...all]);
+    return late.length === 0 ? null : this.#log.record({ type: 'deleted', who: late });
+  }
+}
