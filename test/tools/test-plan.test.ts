@@ -36,7 +36,7 @@ test('GitHub runs every part of the long run', () => {
 
 test.each([
   ['shared/protocols/paxos/cunning/trap.ts', 'shared/host/cunning'],
-  ['shared/class/meetings/steps/battles.ts', 'server/socket/class/battles'],
+  ['shared/class/meetings/steps/battles.ts', 'server/socket/class/meetings/battles'],
   ['shared/protocols/paxos/general-rules.ts', 'conformance/against-naive'],
   ['shared/host/room/authorize.ts', 'server/trust/acting-for-others'],
   ['server/commands/backup.ts', 'server/commands/backup'],
