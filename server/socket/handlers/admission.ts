@@ -12,7 +12,7 @@ import type { Answer } from '#shared/wire/wire.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { findRoom } from './join.ts';
-import { attend } from './devices.ts';
+import { attend } from './class/people/devices.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 
 export const ADMISSION_HANDLERS = {

@@ -15,13 +15,13 @@ import {
   deadlineView,
   worksheetResults,
 } from '#shared/host/class/homework/assignment-views.ts';
-import { hashToken } from '../../system/random-ids.ts';
+import { hashToken } from '#server/system/random-ids.ts';
 import type { Worksheet } from '#shared/class/homework/homework.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
-import type { Handlers, Caller } from '../caller.ts';
-import { asInstructor, introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
+import type { Handlers, Caller } from '../../caller.ts';
+import { asInstructor, introduce, numberedNameOnly, withClassCode } from './base/preconditions.ts';
 import { hasTry } from '#shared/class/marks/whose-work/counted-try.ts';
 
 export const ASSIGNMENT_HANDLERS = {

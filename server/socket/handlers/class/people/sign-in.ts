@@ -5,11 +5,11 @@ import { waitingAccountViews } from '#shared/class/people/records/accounts.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { AccountClass } from '#shared/wire/wire.ts';
-import { deriveToken, type SignedInUser } from '../../sign-in/sign-in.ts';
-import { hashToken, newToken } from '../../system/random-ids.ts';
-import type { SocketDeps } from '../deps.ts';
-import type { Handlers } from '../caller.ts';
-import { asInstructor, withClassCode } from './preconditions.ts';
+import { deriveToken, type SignedInUser } from '#server/sign-in/sign-in.ts';
+import { hashToken, newToken } from '#server/system/random-ids.ts';
+import type { SocketDeps } from '#server/socket/deps.ts';
+import type { Handlers } from '#server/socket/caller.ts';
+import { asInstructor, withClassCode } from '../base/preconditions.ts';
 
 export const SIGN_IN_HANDLERS = {
   beginSignIn: ({ deps: { signIn } }, { to, fresh = false }) => ('ok' in signIn ? signIn : signIn.begin(to, fresh)),

@@ -10,9 +10,9 @@ import { PAIRING_MS } from '#shared/class/people/pins-part.ts';
 import { typedUnder } from '#shared/class/people/devices/inheritance.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import type { Answer, TypedWork } from '#shared/wire/wire.ts';
-import { hashToken } from '../../system/random-ids.ts';
-import type { Caller, Handlers } from '../caller.ts';
-import { introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
+import { hashToken } from '#server/system/random-ids.ts';
+import type { Caller, Handlers } from '#server/socket/caller.ts';
+import { introduce, numberedNameOnly, withClassCode } from '../base/preconditions.ts';
 
 export const DEVICE_HANDLERS = {
   attend: withClassCode((classroom, { code: _, token, ...said }, caller) => attend(classroom, said, token, caller)),

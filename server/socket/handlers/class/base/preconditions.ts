@@ -4,7 +4,7 @@ import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { isNamesake, sameName, tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
-import type { Caller } from '../caller.ts';
+import type { Caller } from '#server/socket/caller.ts';
 import type { Student } from '#shared/class/base/people.ts';
 import type { Device } from '#shared/class/people/devices/devices.ts';
 

@@ -1,13 +1,13 @@
 import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/base/people.ts';
 import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
-import { hashToken } from '../../system/random-ids.ts';
+import { hashToken } from '#server/system/random-ids.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { LastViews } from '#shared/wire/view-patches.ts';
-import { hashPassphrase, matchesPassphrase } from '../../system/passphrase-hash.ts';
-import type { Handlers } from '../caller.ts';
-import { asInstructor, asStudent, withClassCode } from './preconditions.ts';
-import { classCreatorOf, linkOwnerAccount } from './sign-in.ts';
+import { hashPassphrase, matchesPassphrase } from '#server/system/passphrase-hash.ts';
+import type { Handlers } from '../../caller.ts';
+import { asInstructor, asStudent, withClassCode } from './base/preconditions.ts';
+import { classCreatorOf, linkOwnerAccount } from './people/sign-in.ts';
 import { teacherByToken } from '#shared/class/people/students.ts';
 import { sittingOf } from '#shared/class/meetings/sittings.ts';
 
