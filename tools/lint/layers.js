@@ -7,6 +7,7 @@ export const LAYERS = {
   shared: 'files messages < engine < learning < class < wire < host simulation protocols',
   'shared/engine': 'game < judge diagram < replay room',
   'shared/learning': 'lab puzzles questions < course < lessons',
+  'shared/host/class': 'base < people < evidence < meetings < homework < marks < recap material < whole',
   'shared/protocols': '*',
   'shared/protocols/paxos':
     'play < judge programs puzzles table < replay < account < cunning questions < lessons < class room < march',

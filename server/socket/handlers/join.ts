@@ -10,7 +10,7 @@ import { nameTakenRefusal, refused } from '#shared/wire/refusal.ts';
 import type { RoomCard } from '#shared/wire/room-view.ts';
 import type { SocketDeps } from '../deps.ts';
 import type { Handlers } from '../caller.ts';
-import { numberedNameOnly } from './class/base/preconditions.ts';
+import { numberedNameOnly } from '../numbered-name.ts';
 import { noteGivingUp } from '#shared/host/requests/room-requests.ts';
 
 export const JOIN_HANDLERS = {

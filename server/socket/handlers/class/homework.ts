@@ -1,4 +1,11 @@
-import { assignmentIn, attemptByToken, isAssignedTo, worksheetByToken } from '#shared/class/homework/assignments.ts';
+/** Handlers for homework: assignments, drafts, attempts and worksheets. */
+import {
+  assignmentIn,
+  attemptByToken,
+  isAssignedTo,
+  worksheetByToken,
+  draftIn,
+} from '#shared/class/homework/assignments.ts';
 import { isGuest, isMeetingOn, sittingOf } from '#shared/class/meetings/sittings.ts';
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
 import { isOverridden, shownIdOf } from '#shared/class/people/devices/devices.ts';
@@ -21,10 +28,11 @@ import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
 import type { Handlers, Caller } from '../../caller.ts';
-import { asInstructor, introduce, numberedNameOnly, withClassCode } from './base/preconditions.ts';
+import { asInstructor, introduce, withClassCode } from './base/preconditions.ts';
+import { numberedNameOnly } from '../../numbered-name.ts';
 import { hasTry } from '#shared/class/marks/whose-work/counted-try.ts';
 
-export const ASSIGNMENT_HANDLERS = {
+export const HOMEWORK_HANDLERS = {
   assignment: withClassCode((classroom, { assignment: number, as }) => {
     const { state, names, workers } = classroom;
     const assignment = assignmentIn(state, number);
@@ -130,6 +138,11 @@ export const ASSIGNMENT_HANDLERS = {
     return attempts === undefined
       ? refused('unknown-assignment')
       : { ok: true, attempts, ...(worksheets && { worksheets }) };
+  }),
+
+  draft: asInstructor(({ state }, { draft }) => {
+    const homework = draftIn(state, draft);
+    return homework === undefined ? refused('changed-meanwhile') : { ok: true, homework };
   }),
 } satisfies Partial<Handlers>;
 

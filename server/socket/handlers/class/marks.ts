@@ -1,3 +1,4 @@
+/** Handlers for the gradebook, the students' standings, and the evidence behind each mark. */
 import { attemptByToken } from '#shared/class/homework/assignments.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import { sealedScopes, standingsIn, standingsOfStudent } from '#shared/class/marks/standings/meeting-standings.ts';
@@ -27,6 +28,9 @@ import type { Answer } from '#shared/wire/wire.ts';
 import { unversionedSeed } from '#shared/learning/questions/question.ts';
 import { countedWorkIn } from '#shared/class/marks/whose-work/counted-work.ts';
 import { hasMarksIn, studentMarksIn } from '#shared/class/marks/scope-marks.ts';
+import type { RuleBreak } from '#shared/class/marks/games/activity-by-person.ts';
+import { playersIn } from './meetings.ts';
+import { EVERY_COLUMN, type MarkChange } from '#shared/class/people/records/mark-history.ts';
 
 export const MARKS_HANDLERS = {
   marks: asInstructor(async (classroom, { scope }, { sees }) => {
@@ -120,6 +124,35 @@ export const MARKS_HANDLERS = {
     const { protocols } = classroom;
     const standings = standingsOf(protocols, [work]);
     return { ok: true, work: isShown ? studentMarksView(protocols, state, { assignment }, person, standings) : null };
+  }),
+
+  breaches: asInstructor(async ({ state }, { sessions }, { deps: { verdicts }, sees }) => {
+    const games: Record<string, readonly RuleBreak[]> = {};
+    for (const { session, room, gone } of state.played) {
+      if (gone || !sessions.includes(session)) continue;
+      const found = (await verdicts.summary(session).catch(() => null))?.ruleBreaks;
+      const students = playersIn(state, room, sees);
+      const studentOf = (member: string | null) => (member === null ? null : (students.get(member) ?? null));
+      if (found !== undefined) games[session] = found.map(({ rule, by }) => ({ rule, by: by.map(studentOf) }));
+    }
+    return { ok: true, games };
+  }),
+
+  deeds: asInstructor(async (classroom, { sessions }, { sees }) => {
+    const games = Object.entries(await classroom.activity(sessions)).map(
+      ([session, all]) => [session, all && all.filter(({ student }) => sees(student))] as const,
+    );
+    return { ok: true, games: Object.fromEntries(games) };
+  }),
+
+  markHistory: asInstructor(({ names, state }, { record, column }) => {
+    const parts = names.recordOf(record)?.parts;
+    if (parts === undefined) return refused('unknown-student');
+    const own = parts.flatMap(({ history = {} }) => [column, EVERY_COLUMN].flatMap((one) => history[one] ?? []));
+    const keys = (state.keyCorrections ?? []).flatMap(({ column: corrected, ...author }): MarkChange[] =>
+      column.replace('_continued', '') === corrected ? [{ ...author, action: 'correct-key' }] : [],
+    );
+    return { ok: true, changes: [...own, ...keys].sort((a, b) => a.at - b.at) };
   }),
 } satisfies Partial<Handlers>;
 

@@ -1,17 +1,18 @@
+/** Handlers that concern a whole class: opening, entering and deleting it, and the commands that may belong to any subject. */
 import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/base/people.ts';
 import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
 import { hashToken } from '#server/system/random-ids.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { LastViews } from '#shared/wire/view-patches.ts';
-import { hashPassphrase, matchesPassphrase } from '#server/system/passphrase-hash.ts';
+import { hashPassphrase } from '#server/system/passphrase-hash.ts';
 import type { Handlers } from '../../caller.ts';
-import { asInstructor, asStudent, withClassCode } from './base/preconditions.ts';
+import { asInstructor, asStudent } from './base/preconditions.ts';
 import { classCreatorOf, linkOwnerAccount } from './people/sign-in.ts';
 import { teacherByToken } from '#shared/class/people/students.ts';
 import { sittingOf } from '#shared/class/meetings/sittings.ts';
 
-export const CLASS_HANDLERS = {
+export const WHOLE_HANDLERS = {
   openClass: async (caller, { token, settings, plan, passphrase, password, proof, mustTie, rehearsal }) => {
     const { deps, throttle } = caller;
     const founder = await classCreatorOf(proof, mustTie === true && rehearsal !== true, deps);
@@ -62,46 +63,24 @@ export const CLASS_HANDLERS = {
     };
   },
 
-  passphrase: asInstructor((classroom, { passphrase }, { throttle, token }) => {
-    if (!isLongPassphrase(passphrase)) return refused('short-passphrase', { least: MIN_PASSPHRASE_LENGTH });
-    // Hashing is costly, so this is throttled like opening a class.
-    return throttle.open('passphrase', async () => {
-      const hash = await hashPassphrase(passphrase);
-      return (await classroom.ownerTokens.changePassphrase(token, hash)) ?? { ok: true };
-    });
-  }),
-
-  revokeToken: async ({ deps }, { code, token }) => {
-    const classroom = await deps.classes.find(code);
-    return (await classroom?.ownerTokens.revoke(hashToken(token))) ?? { ok: true };
-  },
-
-  recover: withClassCode(async (classroom, { code, passphrase, token }, { throttle }) => {
-    const stored = classroom.state.passphrase;
-    const isRight = () => matchesPassphrase(passphrase, stored);
-    const refusal = await throttle.unlock(code, isRight, refused('wrong-passphrase'));
-    return refusal ?? (await classroom.ownerTokens.admit(hashToken(token), stored)) ?? { ok: true };
-  }),
-
   study: asStudent(({ classroom, student, device }, { id, command }) =>
     respondTo((answer) => {
       classroom.study(student, device, id, command, answer);
     }),
   ),
 
-  puzzleProgress: asStudent(({ classroom, student }, report) =>
-    classroom.puzzle.report(classroom.state, student, report) ? { ok: true } : refused('not-offered'),
-  ),
+  teach: asInstructor((classroom, { id, command, step }, { author }) => {
+    const groups = command.type === 'assign' ? [command, ...(('practice' in command && command.practice) || [])] : [];
+    const chosen = groups.flatMap(({ records = [] }) => records);
+    if (chosen.some((id) => classroom.names.recordOf(id) === null)) return refused('unknown-student');
+    const signed = command.type === 'correct-key' ? { ...command, author } : command;
+    return respondTo((answer) => classroom.teach(id, signed, answer, step));
+  }),
 
-  reason: asStudent(
-    async ({ classroom, student }, { discussion, text }) =>
-      (await classroom.reasons.write(student, discussion, text)) ?? { ok: true },
-  ),
+  deleteSession: asInstructor((classroom, { session }) => respondTo((answer) => classroom.erase(session, answer))),
 
-  stuck: asStudent(
-    ({ classroom, student }, { on, screen = on?.warning && { session: on.session, warning: on.warning } }) => {
-      classroom.presence.noteReport(student, { ...(on && { stuck: on }), ...(screen && { screen }) });
-      return { ok: true };
-    },
-  ),
+  deleteClass: asInstructor((classroom, { code }, { deps }) => {
+    if (code !== classroom.code) return refused('bad-request', { request: 'deleteClass', at: 'code' });
+    return respondTo((answer) => deps.classes.delete(classroom, answer));
+  }),
 } satisfies Partial<Handlers>;

@@ -2,7 +2,7 @@
 import type { SelfIdentification } from '#shared/class/people/roster/identify.ts';
 import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
-import { isNamesake, sameName, tidyName } from '#shared/engine/room/names.ts';
+import { tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Caller } from '#server/socket/caller.ts';
 import type { Student } from '#shared/class/base/people.ts';
@@ -62,9 +62,4 @@ export async function introduce<Said extends SelfIdentification>(
   if (typeof said.identifier !== 'string') return introduction;
   const isRight = () => Promise.resolve(names.identify(introduction).is !== 'mistaken');
   return (await throttle.unlock(`${code} roster`, isRight, refused('wrong-identifier'))) ?? introduction;
-}
-
-/** Returns the label only if it is the sender's name with a number. Any other label stays private, because it may be an id. */
-export function numberedNameOnly(label: string | null, name: string): { readonly name?: string } {
-  return label !== null && isNamesake(label, name) && !sameName(label, name) ? { name: label } : {};
 }

@@ -12,7 +12,8 @@ import { refused } from '#shared/wire/refusal.ts';
 import type { Answer, TypedWork } from '#shared/wire/wire.ts';
 import { hashToken } from '#server/system/random-ids.ts';
 import type { Caller, Handlers } from '#server/socket/caller.ts';
-import { introduce, numberedNameOnly, withClassCode } from '../base/preconditions.ts';
+import { introduce, withClassCode } from '../base/preconditions.ts';
+import { numberedNameOnly } from '#server/socket/numbered-name.ts';
 
 export const DEVICE_HANDLERS = {
   attend: withClassCode((classroom, { code: _, token, ...said }, caller) => attend(classroom, said, token, caller)),

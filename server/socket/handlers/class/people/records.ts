@@ -1,3 +1,4 @@
+/** Handlers for the roster, and for the students' records, names and personal links. */
 import { peopleIn } from '#shared/class/homework/assignments.ts';
 import { deletionRequests, isStudent } from '#shared/class/people/students.ts';
 import { clashesBetween } from '#shared/class/people/records/adjustments.ts';
@@ -11,11 +12,10 @@ import { newToken } from '#server/system/random-ids.ts';
 import type { Handlers } from '#server/socket/caller.ts';
 import { asInstructor } from '../base/preconditions.ts';
 import { withSection } from '#shared/class/people/sections.ts';
-import { EVERY_COLUMN, type MarkChange } from '#shared/class/people/records/mark-history.ts';
 import { unapprovedIn } from '#shared/class/people/devices/devices.ts';
 import { deviceViews } from '#shared/class/marks/whose-work/conflicts.ts';
 
-export const RECORDS = {
+export const RECORD_HANDLERS = {
   roster: asInstructor(async (classroom, request) => {
     const { students, names = [], corrections = [], only, mode = 'correct', preview, seen } = request;
     const entries = (students ?? names.map((name) => ({ name, id: null, email: null, username: null }))).map(tidyEntry);
@@ -52,16 +52,6 @@ export const RECORDS = {
       };
     });
     return { ok: true, records: records.filter(({ record }) => sees(record)) };
-  }),
-
-  markHistory: asInstructor(({ names, state }, { record, column }) => {
-    const parts = names.recordOf(record)?.parts;
-    if (parts === undefined) return refused('unknown-student');
-    const own = parts.flatMap(({ history = {} }) => [column, EVERY_COLUMN].flatMap((one) => history[one] ?? []));
-    const keys = (state.keyCorrections ?? []).flatMap(({ column: corrected, ...author }): MarkChange[] =>
-      column.replace('_continued', '') === corrected ? [{ ...author, action: 'correct-key' }] : [],
-    );
-    return { ok: true, changes: [...own, ...keys].sort((a, b) => a.at - b.at) };
   }),
 
   links: asInstructor(async ({ enrolment }) => {
