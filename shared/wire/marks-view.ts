@@ -2,9 +2,10 @@
 import { activitiesOf, type ActivityView } from '../class/marks/activities.ts';
 import { attemptOutcomeOf, type AttemptOutcome } from '../class/evidence/work-marks.ts';
 import type { DiagnosedMarks, Grade, SchemeField } from '../class/evidence/mark-pair.ts';
-import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/evidence/evidence.ts';
+import { NO_WORK, workIn, type Evidence, type MoveSource } from '../class/evidence/evidence.ts';
+import type { Scope } from '../class/base/activities.ts';
 import type { ClassQuestion } from '../class/base/questions.ts';
-import type { ClassState } from '../class/base/class.ts';
+import type { MarksState } from '../class/marks/types.ts';
 import type { OwnQuestionResult } from '../class/meetings/ticket/ticket-contents.ts';
 import type { MarkSum } from '../class/evidence/mark-sums.ts';
 import { studentMarksIn, understandingSums } from '../class/marks/scope-marks.ts';
@@ -75,7 +76,7 @@ export interface StudentMarksView {
 
 export function studentMarksView(
   protocols: QuestionSources,
-  state: ClassState,
+  state: MarksState,
   scope: Scope,
   who: string,
   standings: Standings,
@@ -91,7 +92,7 @@ export function studentMarksView(
 /** What a student may see of their work in a sitting whose exit ticket is sealed. */
 export function sealedMarksView(
   protocols: QuestionSources,
-  state: ClassState,
+  state: MarksState,
   sitting: number,
   who: string,
   standings: Standings,
@@ -107,7 +108,7 @@ export function sealedMarksView(
 
 export function evidenceViews(
   protocols: QuestionSources,
-  state: ClassState,
+  state: MarksState,
   scope: Scope,
   who: string,
 ): readonly EvidenceView[] {
@@ -137,7 +138,7 @@ function withHeld(evidence: readonly Evidence[]): readonly Evidence[] {
 function sourceView(
   protocols: QuestionSources,
   { source }: Evidence,
-  state: ClassState,
+  state: MarksState,
   scope: Scope,
 ): EvidenceView['source'] {
   if (source.kind === 'move') return source;

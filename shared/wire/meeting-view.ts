@@ -4,7 +4,7 @@ import type { MeetingSummary } from '../class/meetings/meeting.ts';
 import type { AgendaView } from '../class/meetings/agenda/agenda.ts';
 import type { ClassQuestion } from '../class/base/questions.ts';
 import type { Section } from '../class/base/sections.ts';
-import type { ClassState } from '../class/base/class.ts';
+import type { ClassState } from '../class/whole/types.ts';
 import type { Teacher } from '../class/people/team.ts';
 import { talliesIn } from '../class/meetings/discussion/open-discussion.ts';
 import { sittingOf, ticketSittings } from '../class/meetings/sittings.ts';

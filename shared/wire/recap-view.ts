@@ -1,7 +1,7 @@
 /** The recap of one sitting, as the teaching team fetches it. It knows students by the ids of their records. */
 import type { RecordId } from '../class/base/people.ts';
 import type { Section } from '../class/base/sections.ts';
-import type { Chronicle } from '../class/recap/chronicle-part.ts';
+import type { Chronicle } from '../class/recap/types.ts';
 import type { GameDigest } from '../class/recap/game-digest.ts';
 import type { TaughtStep } from '../class/recap/taught-steps.ts';
 import type { WorthShowing } from '../class/recap/worth-showing.ts';

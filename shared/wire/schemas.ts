@@ -1,6 +1,6 @@
 /** Schemas for all client requests. One unknown key or wrong value refuses the whole request. */
 import * as v from 'valibot';
-import type { StudentCommand } from '../class/base/class.ts';
+import type { StudentCommand } from '../class/meetings/types.ts';
 import type { RoomCommand } from '../engine/room/commands.ts';
 import { isEngineCommand, type Move } from '../engine/game/commands.ts';
 import { checkFields, letterId, durationSchema, number, wholeNumber, seat } from '../engine/game/schemas.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Activity } from '../class/evidence/evidence.ts';
+import type { Activity } from '../class/base/activities.ts';
 import { HIGHEST_BONUS, HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '../class/evidence/mark-pair.ts';
 import { REASON_LIMITS, reasonLength, tidyReason } from '../class/meetings/discussion/reason.ts';
 import { LONGEST_NOTE } from '../class/people/records/adjustments.ts';

@@ -38,7 +38,7 @@ import type { RequestName, Requests } from './schemas.ts';
 import type { PatchFrame } from './view-patches.ts';
 import type { MarkChange } from '../class/people/records/mark-history.ts';
 import type { RosterEffect } from '../class/people/roster/roster-effect.ts';
-import type { ColumnId } from '../class/evidence/mark-pair.ts';
+import type { ColumnId } from '../class/base/columns.ts';
 import type { MeetingView } from './meeting-view.ts';
 import type { Standings } from '../class/evidence/standing.ts';
 import type { SheetView } from '../class/marks/progress-sheets-part.ts';

@@ -1,8 +1,8 @@
 /** A class on a real server: its instructor and its students, each with a socket. */
 import { setTimeout } from 'node:timers/promises';
 import { newToken } from '#server/system/random-ids.ts';
-import type { ClassCommand } from '#shared/class/base/class.ts';
-import type { ClassSettings } from '#shared/class/meetings/rooms/rooms-part.ts';
+import type { ClassCommand } from '#shared/class/whole/types.ts';
+import type { ClassSettings } from '#shared/class/meetings/rooms/types.ts';
 import { CLASS_DEFAULTS } from './class-state.ts';
 import type { DashboardView, StudentView } from '#shared/wire/class-view.ts';
 import type { Answer } from '#shared/wire/wire.ts';

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { sumsOfCell } from '#client/class/results/cell-sums.ts';
 import { cellOf, columnTraits, type Gradebook } from '#shared/class/marks/gradebook.ts';
-import { MARK_KINDS } from '#shared/class/evidence/mark-pair.ts';
+import { MARK_KINDS } from '#shared/class/base/columns.ts';
 
 /** Checks that every computed mark of a gradebook comes with sums that end at it. Returns the kinds of sum that it met. */
 export async function expectSumsToGiveMarks(book: Gradebook, evidenceOf) {

@@ -1,6 +1,7 @@
 /** The log of a term, written directly and so much faster than a class could play it. Each batch is one command's events. */
-import type { ClassEvent } from '#shared/class/base/class.ts';
-import type { Evidence, Scope } from '#shared/class/evidence/evidence.ts';
+import type { ClassEvent } from '#shared/class/whole/types.ts';
+import type { Evidence } from '#shared/class/evidence/evidence.ts';
+import type { Scope } from '#shared/class/base/activities.ts';
 import { AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
 import { CLASS_DEFAULTS, PAXOS_QUESTIONS } from './class-state.ts';
 import { Dice } from '#shared/engine/game/dice.ts';

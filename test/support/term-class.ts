@@ -2,7 +2,7 @@
 import { pino } from 'pino';
 import { expect } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import type { ClassCommand } from '#shared/class/base/class.ts';
+import type { ClassCommand } from '#shared/class/whole/types.ts';
 import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
 import { cellOf } from '#shared/class/marks/gradebook.ts';
 import type { QuizView } from '#shared/class/evidence/quiz.ts';

@@ -26,7 +26,7 @@ test.each([
   ['client/ui/parts', 'client/game/seat'],
   ['client/class/steps', 'client/class/dashboard/agenda'],
   ['server', 'test'],
-  ['shared/class/state', 'shared/class/marks'],
+  ['shared/class/meetings', 'shared/class/homework'],
   ['shared/protocols/paxos/judge', 'shared/protocols/paxos/account'],
 ])('%s may not import %s', (from, to) => {
   expect(faultOf(from, to)).toContain('is not above');

@@ -1,3 +1,6 @@
+/** The subjects into which class code is cut, in every layer. */
+export const SUBJECTS = 'base < people < evidence < meetings < homework < marks < recap material < whole';
+
 /**
  * The layers of each folder, lowest first. A layer may import those to its left, and names between the same two signs can't
  * import each other. `*` is any name. `npm run lint` enforces this (tools/lint/imports.ts), and ARCHITECTURE.md says what each layer is for.
@@ -7,6 +10,7 @@ export const LAYERS = {
   shared: 'files messages < engine < learning < class < wire < host simulation protocols',
   'shared/engine': 'game < judge diagram < replay room',
   'shared/learning': 'lab puzzles questions < course < lessons',
+  'shared/class': SUBJECTS,
   'shared/protocols': '*',
   'shared/protocols/paxos':
     'play < judge programs puzzles table < replay < account < cunning questions < lessons < class room < march',

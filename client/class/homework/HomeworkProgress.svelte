@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
+  import { homeworkColumnId } from '#shared/class/base/columns.ts';
   import { isAssignmentOpen } from '#shared/class/homework/assignments.ts';
   import type { AssignmentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';

@@ -2,7 +2,7 @@
  * A rehearsal is a separate class, so that its simulated students never appear among the real ones. The server knows that it
  * is a rehearsal. Only this browser knows which class it rehearses.
  */
-import type { RehearsalStatus } from '#shared/class/people/team-part.ts';
+import type { RehearsalStatus } from '#shared/class/people/types.ts';
 import { withoutDebriefs, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';

@@ -1,6 +1,7 @@
 /** The term as the Meetings tab shows it: where each section stands, and which homework follows which meeting. */
-import { cellOf, homeworkColumnId, type Gradebook } from '#shared/class/marks/gradebook.ts';
-import type { ClassCommand } from '#shared/class/base/class.ts';
+import { cellOf, type Gradebook } from '#shared/class/marks/gradebook.ts';
+import { homeworkColumnId } from '#shared/class/base/columns.ts';
+import type { ClassCommand } from '#shared/class/whole/types.ts';
 import type { MeetingKey, MeetingSummary } from '#shared/class/meetings/meeting.ts';
 import type { Section, Sitting } from '#shared/class/base/sections.ts';
 import { positionIn } from '#shared/class/meetings/meeting-list.ts';

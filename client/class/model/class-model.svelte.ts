@@ -3,7 +3,8 @@
  * They all share one connection. Like a room, the class is entered again after every reconnect.
  */
 /* eslint-disable svelte/prefer-svelte-reactivity -- The map of rooms is replaced, and never changed. */
-import type { ClassCommand, StudentCommand } from '#shared/class/base/class.ts';
+import type { ClassCommand } from '#shared/class/whole/types.ts';
+import type { StudentCommand } from '#shared/class/meetings/types.ts';
 import { votingRoundOf } from '#shared/class/meetings/discussion/open-discussion.ts';
 import type { DiscussionStage } from '#shared/class/meetings/discussion/discussion.ts';
 import type { ClassView, SittingView, DashboardView } from '#shared/wire/class-view.ts';

@@ -1,5 +1,5 @@
 /** What today's page asks of a class, and a program gets only by asking for it too. */
-import type { ClassCommand } from '#shared/class/base/class.ts';
+import type { ClassCommand } from '#shared/class/whole/types.ts';
 import type { ClassView } from '#shared/wire/class-view.ts';
 
 /** Adds the fields that every command of its kind gets, whichever control sends it. */

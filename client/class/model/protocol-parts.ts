@@ -1,6 +1,6 @@
 /** What a protocol supplies to the pages of a class. Each function that returns text reads the current language. */
 import type { Component } from 'svelte';
-import type { WholeTable } from '#shared/class/meetings/discussion/discussion.ts';
+import type { WholeTable } from '#shared/class/evidence/teaching.ts';
 import type { MoveSource } from '#shared/class/evidence/evidence.ts';
 import {
   SLIDES,

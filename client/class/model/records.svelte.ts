@@ -1,5 +1,5 @@
 /** The class's student records. They are large, so they are fetched only while a component shows them. */
-import type { RecordCommand, RecordView } from '#shared/class/people/records/records.ts';
+import type { RecordView, RecordCommand } from '#shared/class/people/records/records.ts';
 import type { ClassModel } from './class-model.svelte.ts';
 import { withRetry, type Failure } from '../../platform/net/retry-when-busy.ts';
 import { LiveQuery } from '../../platform/net/fetched.svelte.ts';

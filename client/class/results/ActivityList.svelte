@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ActivityView } from '#shared/class/marks/activities.ts';
-  import type { Activity } from '#shared/class/evidence/evidence.ts';
+  import type { Activity } from '#shared/class/base/activities.ts';
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { formatGameTime } from '../../ui/words/events.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Practice } from '#shared/class/homework/homework.ts';
-  import type { Scope } from '#shared/class/evidence/evidence.ts';
+  import type { Scope } from '#shared/class/base/activities.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { m } from '#messages';
   import { withRetry } from '../../platform/net/retry-when-busy.ts';

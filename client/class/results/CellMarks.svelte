@@ -6,7 +6,7 @@
     type GradebookColumn,
     type GradebookRow,
   } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '#shared/class/evidence/mark-pair.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
   import type { StudentMarksView } from '#shared/wire/marks-view.ts';
   import { m } from '#messages';
   import { cellWordsInFull } from '../../ui/words/gradebook.ts';

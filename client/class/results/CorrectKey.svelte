@@ -1,6 +1,6 @@
 <script lang="ts">
   import { correctedOptions } from '#shared/class/marks/keys/answer-keys.ts';
-  import type { Scope } from '#shared/class/evidence/evidence.ts';
+  import type { Scope } from '#shared/class/base/activities.ts';
   import { rightOptions, type KeyedOwn } from '#shared/class/base/questions.ts';
   import { countPicks } from '#shared/class/meetings/ticket/ticket-contents.ts';
   import type { Refused } from '#shared/wire/refusal.ts';

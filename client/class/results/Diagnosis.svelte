@@ -1,6 +1,6 @@
 <script lang="ts">
   import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
-  import type { Scope } from '#shared/class/evidence/evidence.ts';
+  import type { Scope } from '#shared/class/base/activities.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { m } from '#messages';
   import AssignPractice from './AssignPractice.svelte';

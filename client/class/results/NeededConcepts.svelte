@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Scope } from '#shared/class/evidence/evidence.ts';
+  import type { Scope } from '#shared/class/base/activities.ts';
   import type { Concept } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';
   import { conceptWords } from '../../ui/words/by-id.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import { rightOptions } from '#shared/class/base/questions.ts';
-  import type { TicketView } from '#shared/class/evidence/quiz.ts';
+  import type { TicketView } from '#shared/class/meetings/ticket/ticket-view.ts';
   import { countPicks } from '#shared/class/meetings/ticket/ticket-contents.ts';
   import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { grouped } from '#shared/class/base/collections.ts';
-  import type { Scope } from '#shared/class/evidence/evidence.ts';
+  import type { Scope } from '#shared/class/base/activities.ts';
   import { splitInstanceId } from '#shared/engine/judge/instances.ts';
   import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
   import type { EvidenceView, StudentWorkView } from '#shared/wire/marks-view.ts';

@@ -1,6 +1,6 @@
 import { columnTraits, type Cell, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
 import { activitiesSum, resultOf, type MarkSum } from '#shared/class/evidence/mark-sums.ts';
-import type { MarkKind } from '#shared/class/evidence/mark-pair.ts';
+import type { MarkKind } from '#shared/class/base/columns.ts';
 import type { StudentMarksView } from '#shared/wire/marks-view.ts';
 
 /** The sums that give a cell's computed mark. There are none if that mark isn't used, as for excused work. */

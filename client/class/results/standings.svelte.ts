@@ -1,5 +1,5 @@
 /** Where each student stands on each concept, after a meeting and its homework. */
-import type { Scope } from '#shared/class/evidence/evidence.ts';
+import type { Scope } from '#shared/class/base/activities.ts';
 import type { Section } from '#shared/class/base/sections.ts';
 import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
 import type { DashboardProps } from '../model/class-model.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { ActivityDetail } from '#shared/class/evidence/evidence.ts';
+  import type { ActivityDetail } from '#shared/class/base/activities.ts';
   import { m } from '#messages';
 
   export function activityName(activity: ActivityDetail, among: readonly ActivityDetail[]): string {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Activity } from '#shared/class/evidence/evidence.ts';
+  import type { Activity } from '#shared/class/base/activities.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import SureButton from '../../ui/parts/SureButton.svelte';

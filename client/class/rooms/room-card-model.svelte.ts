@@ -1,6 +1,6 @@
 /** The state of a room's card. The log may grow a hundred times a second, so the card reads it only at intervals. */
 import { untrack } from 'svelte';
-import type { WholeTable } from '#shared/class/meetings/discussion/discussion.ts';
+import type { WholeTable } from '#shared/class/evidence/teaching.ts';
 import { isWaitingItsTurn, progressAt } from '#shared/engine/diagram/messenger-progress.ts';
 import type { Letter } from '#shared/engine/game/message-log.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';

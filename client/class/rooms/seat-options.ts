@@ -1,4 +1,4 @@
-import type { ClassCommand } from '#shared/class/base/class.ts';
+import type { ClassCommand } from '#shared/class/whole/types.ts';
 import type { SeatPlace } from '#shared/class/base/people.ts';
 import { seatsIn } from '#shared/class/meetings/rooms/seating.ts';
 import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';

@@ -1,5 +1,5 @@
 import { getContext, setContext, type Component } from 'svelte';
-import type { Scope } from '#shared/class/evidence/evidence.ts';
+import type { Scope } from '#shared/class/base/activities.ts';
 import type { RecordId } from '#shared/class/base/people.ts';
 import type { DashboardProps } from '../model/class-model.svelte.ts';
 

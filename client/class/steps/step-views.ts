@@ -1,6 +1,6 @@
 /** What a kind of step supplies to the instructor's pages. Each function that returns text reads the current language. */
 import type { Snippet, Component } from 'svelte';
-import type { ClassCommand } from '#shared/class/base/class.ts';
+import type { ClassCommand } from '#shared/class/whole/types.ts';
 import type { StepKind, StepOf } from '#shared/class/meetings/agenda/agenda.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { DashboardProps } from '../model/class-model.svelte.ts';

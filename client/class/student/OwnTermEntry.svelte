@@ -7,7 +7,7 @@
     type GradebookRow,
     type HomeworkColumn,
   } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '#shared/class/evidence/mark-pair.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
   import type { StudentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '#messages';

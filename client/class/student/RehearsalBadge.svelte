@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RehearsalStatus } from '#shared/class/people/team-part.ts';
+  import type { RehearsalStatus } from '#shared/class/people/types.ts';
   import { m } from '#messages';
 
   /** Sits on the edge of the screen, so that it is always in sight and takes no space from a game. */

@@ -1,5 +1,5 @@
 import type { Component, Snippet } from 'svelte';
-import type { WholeTable } from '#shared/class/meetings/discussion/discussion.ts';
+import type { WholeTable } from '#shared/class/evidence/teaching.ts';
 import type { PlayerSnapshot, MoveSource } from '#shared/class/evidence/evidence.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { Misconception } from '#shared/learning/questions/concepts.ts';

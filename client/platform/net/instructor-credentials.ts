@@ -15,7 +15,7 @@ import { forgetVisit, noteVisit } from './recent-visits.ts';
 import { openSocket } from './open-socket.ts';
 import { saveFile } from '../browser/save-file.ts';
 import { askToPersist, forget, keysUnder, recall, remember } from '../browser/storage.ts';
-import type { ClassSettings } from '#shared/class/meetings/rooms/rooms-part.ts';
+import type { ClassSettings } from '#shared/class/meetings/rooms/types.ts';
 
 /** The replacement tokens that this page has requested, by code. Another tab may delete the stored ones. */
 const asked = new Map<string, string>();

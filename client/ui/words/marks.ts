@@ -1,5 +1,6 @@
 import type { AttemptOutcome } from '#shared/class/evidence/work-marks.ts';
-import type { MarkKind, SchemeField } from '#shared/class/evidence/mark-pair.ts';
+import type { SchemeField } from '#shared/class/evidence/mark-pair.ts';
+import type { MarkKind } from '#shared/class/base/columns.ts';
 import { m } from '#messages';
 
 export function markKindWords(kind: MarkKind): string {

@@ -2,7 +2,7 @@ import { assignmentIn, attemptByToken, isAssignedTo, worksheetByToken } from '#s
 import { isGuest, isMeetingOn, sittingOf } from '#shared/class/meetings/sittings.ts';
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
 import { isOverridden, shownIdOf } from '#shared/class/people/devices/devices.ts';
-import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
+import { homeworkColumnId } from '#shared/class/base/columns.ts';
 import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
 import type { Person } from '#shared/class/base/people.ts';
 import type { WorkerCaller } from '#shared/host/class/homework-workers.ts';
@@ -17,7 +17,7 @@ import type { Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
 import type { Handlers, Caller } from '../caller.ts';
 import { asInstructor, introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
-import { hasTry } from '#shared/class/marks/whose-work/counted-try.ts';
+import { hasTry } from '#shared/class/marks/whose-work/begun-tries.ts';
 
 export const ASSIGNMENT_HANDLERS = {
   assignment: withClassCode((classroom, { assignment: number, as }) => {

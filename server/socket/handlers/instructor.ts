@@ -3,7 +3,7 @@ import { memo } from '#shared/class/base/collections.ts';
 import { materialOf } from '#shared/class/material/extract.ts';
 import { splitMaterial } from '#shared/class/material/pieces.ts';
 import { NO_MATERIAL, type Material } from '#shared/class/material/material.ts';
-import { meetingProtocol } from '#shared/class/base/protocol.ts';
+import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
 import {
   discussionNotes,
   otherVotes,
@@ -20,7 +20,7 @@ import type { Requests } from '#shared/wire/schemas.ts';
 import type { Handlers, Caller } from '../caller.ts';
 import { asInstructor } from './preconditions.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import type { Subject } from '#shared/class/meetings/discussion/discussion.ts';
 import { findMeeting } from '#shared/class/meetings/meeting-list.ts';
 import { meetingView } from '#shared/wire/meeting-view.ts';

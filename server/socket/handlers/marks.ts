@@ -4,7 +4,8 @@ import { sealedScopes, standingsIn, standingsOfStudent } from '#shared/class/mar
 import { conceptsNeedingWork, standingsOf } from '#shared/class/evidence/standing.ts';
 import { loadWeek, studentWorkView } from '#shared/host/class/class-standings.ts';
 import { NO_WORK, workIn } from '#shared/class/evidence/evidence.ts';
-import { homeworkColumnId, type Gradebook } from '#shared/class/marks/gradebook.ts';
+import type { Gradebook } from '#shared/class/marks/gradebook.ts';
+import { homeworkColumnId } from '#shared/class/base/columns.ts';
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
 import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
 import { earlierSumOf, gradebookOf } from '#shared/class/marks/term-marks.ts';
@@ -18,7 +19,7 @@ import { refused } from '#shared/wire/refusal.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { asInstructor, asStudent, withClassCode } from './preconditions.ts';
-import { lastMeeting, schemeOf, sittingOf, storedScopes } from '#shared/class/meetings/sittings.ts';
+import { lastMeeting, sittingOf, storedScopes } from '#shared/class/meetings/sittings.ts';
 import { sheetViews } from '#shared/class/marks/progress-sheets-part.ts';
 import { ownTermOf } from '#shared/class/marks/own-term.ts';
 import { isOverridden, shownIdOf } from '#shared/class/people/devices/devices.ts';
@@ -26,7 +27,7 @@ import type { Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
 import { unversionedSeed } from '#shared/learning/questions/question.ts';
 import { countedWorkIn } from '#shared/class/marks/whose-work/counted-work.ts';
-import { hasMarksIn, studentMarksIn } from '#shared/class/marks/scope-marks.ts';
+import { schemeOf, hasMarksIn, studentMarksIn } from '#shared/class/marks/scope-marks.ts';
 
 export const MARKS_HANDLERS = {
   marks: asInstructor(async (classroom, { scope }, { sees }) => {

@@ -1,5 +1,5 @@
 /** Handlers for campus sign-in, which yields an instructor's token or a student's personal link (ADR 56). */
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { hasRole, OWNER, type TeacherId } from '#shared/class/people/team.ts';
 import { waitingAccountViews } from '#shared/class/people/records/accounts.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';

@@ -1,27 +1,26 @@
-import type { SubjectToOpen } from '../meetings/discussion/discussion.ts';
-import type { ClassEvent, ClassState } from './class.ts';
-import type { SectionLookup } from './sections.ts';
+/** What a command comes to: the events to log, or a refusal. */
 import type { Student } from './people.ts';
+import type { SectionLookup } from './sections.ts';
 
-export type ClassDecision =
-  | { readonly ok: true; readonly events: readonly ClassEvent[] }
-  | { readonly ok: false; readonly code: ClassRefusal; readonly params?: Readonly<Record<string, number>> };
+interface Refused {
+  readonly ok: false;
+  readonly code: ClassRefusal;
+  readonly params?: Readonly<Record<string, number>>;
+}
 
-export const done = (...events: ClassEvent[]): ClassDecision => ({ ok: true, events });
-export const refuse = (code: ClassRefusal): ClassDecision => ({ ok: false, code });
-export const eventsOf = (decision: ClassDecision): readonly ClassEvent[] => (decision.ok ? decision.events : []);
+export type Decision<Event> = { readonly ok: true; readonly events: readonly Event[] } | Refused;
+
+export const done = <Event = never>(...events: NoInfer<Event>[]): Decision<Event> => ({ ok: true, events });
+export const refuse = (code: ClassRefusal): Refused => ({ ok: false, code });
+export const eventsOf = <Event>(decision: Decision<Event>): readonly Event[] => (decision.ok ? decision.events : []);
 
 /** What the host has gathered for a decision, beyond the class's own state. */
 export interface DecisionContext {
   /** The codes of rooms that were opened for this command, as many as its `PreparedCommand` asked for. */
   readonly fresh: readonly string[];
   readonly playing: ReadonlySet<string>;
-  /** The subject of the next discussion, for a command that opens one. */
-  readonly subject?: SubjectToOpen;
   /** For `remove`: the pseudonyms of the homework that goes with this student. */
   readonly peopleOf?: (student: Student) => readonly string[];
-  /** For `correct-key`: the class's state with that meeting's answers loaded from its shelf. */
-  readonly recalled?: ClassState;
   /** For the commands that name a section. */
   readonly sections?: SectionLookup;
   /** Milliseconds since 1970. */

@@ -1,57 +1,79 @@
-/** A part of a class is one subject, such as the roster, with its fields, commands and events. */
+/** A part of a class is one topic, such as the roster, with its fields, commands and events. */
 import type { Outlined } from '../../engine/game/outline.ts';
+import { done, type Decision, type DecisionContext } from './decision.ts';
+import type { SeatPlace, Student } from './people.ts';
 import type { ClassProtocol, ClassProtocols } from './protocol.ts';
-import type { ClassCommand, ClassEvent, ClassState, DeclaredByParts } from './class.ts';
-import { done, type ClassDecision, type DecisionContext } from './decision.ts';
-import type { Student } from './people.ts';
 
-/** The context for deciding an instructor's command. Its functions cover all parts, so that parts needn't import each other. */
-export interface Deciding extends DecisionContext {
+/** The member of a union of commands or events that has this type. */
+export type OfType<Union extends { readonly type: string }, Type extends Union['type']> = Extract<
+  Union,
+  { readonly type: Type }
+>;
+
+/** The context for deciding an instructor's command. Its functions apply events to the whole class. */
+export interface CommandContext<State, Event> extends DecisionContext {
   readonly protocols: ClassProtocols;
   /** The current meeting's protocol. */
   readonly protocol: ClassProtocol;
-  readonly after: (state: ClassState, events: readonly ClassEvent[]) => ClassState;
+  readonly after: (state: State, events: readonly Event[]) => State;
   /** Runs several decisions in order, each on the state that the previous one left, and returns all their events. */
-  readonly inTurn: (state: ClassState, ...decisions: ((state: ClassState) => readonly ClassEvent[])[]) => ClassEvent[];
-  readonly decide: (state: ClassState, command: ClassCommand) => ClassDecision;
+  readonly inTurn: (state: State, ...decisions: ((state: State) => readonly Event[])[]) => Event[];
 }
 
-export type StudentContext = Pick<Deciding, 'protocols' | 'protocol' | 'now'> & {
-  by: Student;
+export interface StudentContext {
+  readonly protocols: ClassProtocols;
+  /** The current meeting's protocol. */
+  readonly protocol: ClassProtocol;
+  /** Milliseconds since 1970. */
+  readonly now: number;
+  readonly by: Student;
   /** The pseudonyms whose work the sender's device may continue. */
-  aliases: readonly string[];
+  readonly aliases: readonly string[];
   /** The one of them under which it answers the exit ticket. */
-  holder: Student;
-};
-export type InternalContext = Pick<Deciding, 'protocols'>;
-
-export type Handler<One, Context, Result = ClassDecision> = (state: ClassState, one: One, context: Context) => Result;
-
-type Handlers<Union, Context, Result = ClassDecision> = {
-  readonly [Type in (Union & { type: string })['type']]: Handler<Extract<Union, { type: Type }>, Context, Result>;
-};
-
-interface Members<Declaration> {
-  state: Declaration;
-  /** Each handler returns the fields that its event changes. */
-  events: Handlers<Declaration, Outlined, Partial<ClassState>>;
-  commands: Handlers<Declaration, Deciding>;
-  studentCommands: Handlers<Declaration, StudentContext>;
-  internalCommands: Handlers<Declaration, InternalContext>;
+  readonly holder: Student;
 }
 
-type OwnChanges<Part> = {
-  [Key in keyof ClassState]?: Part extends { state: infer Own } ? Own[Key & keyof Own] : never;
+export interface InternalContext {
+  readonly protocols: ClassProtocols;
+  /** The seat that the meeting has for a student who arrives now. Null if they have to wait. */
+  readonly placeFor: (student: Student) => SeatPlace | null;
+}
+
+type Handlers<Union, State, Context, Result> = {
+  readonly [Type in (Union & { type: string })['type']]: (
+    state: State,
+    one: Extract<Union, { type: Type }>,
+    context: Context,
+  ) => Result;
 };
 
-/** A part's implementation, with a member for everything that `Part` declares. */
-export type ClassPart<Part> = { readonly [Key in keyof Part & keyof Members<never>]: Members<Part[Key]>[Key] } & {
-  /** What other parts' events, such as `meeting-ended` and `deleted`, do to its own fields. */
-  readonly follows?: Partial<
-    Handlers<Exclude<ClassEvent, DeclaredByParts<'events', Part>>, Outlined, OwnChanges<Part>>
-  >;
+interface Members<Declared, State, Event, Context> {
+  state: Declared;
+  /** Each handler returns the fields that its event changes. */
+  events: Handlers<Declared, State, Outlined, Partial<State>>;
+  commands: Handlers<Declared, State, Context, Decision<Event>>;
+  studentCommands: Handlers<Declared, State, StudentContext, Decision<Event>>;
+  internalCommands: Handlers<Declared, State, InternalContext, Decision<Event>>;
+}
+
+type EventsOf<Declaration> = Declaration extends { events: infer Own } ? Own : never;
+
+/**
+ * A part's implementation, with a member for everything in its `Declaration`. `State` and `Event` are those of its subject,
+ * which include the subjects below it.
+ */
+export type ClassPart<Declaration, State, Event, Context = DecisionContext> = {
+  readonly [Key in keyof Declaration & keyof Members<never, never, never, never>]: Members<
+    Declaration[Key],
+    State,
+    Event,
+    Context
+  >[Key];
+} & {
+  /** What other parts' events, such as `meeting-ended` and `deleted`, change for this one. */
+  readonly follows?: Partial<Handlers<Exclude<Event, EventsOf<Declaration>>, State, Outlined, Partial<State>>>;
   /** Returns the part's fields without the data that is no longer needed, for a snapshot. */
-  readonly trim?: (state: ClassState) => OwnChanges<Part>;
+  readonly trim?: (state: State) => Partial<State>;
 };
 
-export const logAsEvent = (_state: ClassState, event: ClassEvent): ClassDecision => done(event);
+export const logAsEvent = <Event>(_state: unknown, event: Event): Decision<Event> => done(event);

@@ -1,6 +1,5 @@
 import { isPlayable, type FullProtocol, type BaseProtocol } from '../../full-protocol.ts';
 import { type Named, protocolIn } from '../../engine/game/protocol-id.ts';
-import type { ClassState } from './class.ts';
 
 /** A protocol that a class can teach. It needs puzzles to open a meeting, and generated questions to close it. */
 export type ClassProtocol = BaseProtocol &
@@ -24,10 +23,6 @@ export function isPlayed<P extends BaseProtocol>(protocol: P): protocol is P & P
 
 export function playedIn(protocols: ClassProtocols, game: Named): PlayedProtocol {
   return protocolIn(protocols.filter(isPlayed), game);
-}
-
-export function meetingProtocol(protocols: ClassProtocols, { settings }: ClassState): ClassProtocol {
-  return protocolIn(protocols, settings.room);
 }
 
 /** The protocol by which a game's moves are marked and discussed. For a game of many instances, that of each instance. */

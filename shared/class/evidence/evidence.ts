@@ -5,9 +5,9 @@ import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import type { Concept, Misconception, Topic } from '../../learning/questions/concepts.ts';
 import type { Question } from '../../learning/questions/question.ts';
-import type { PosedClassQuestion } from '../base/questions.ts';
 import type { Student } from '../base/people.ts';
 import type { Authorship } from '../people/team.ts';
+import type { Scope, ActivityDetail, Activity, ActivityMiss } from '../base/activities.ts';
 
 /** A decision in a game. It holds enough to describe the move after the game has been deleted. */
 export interface MoveSource {
@@ -85,35 +85,7 @@ export interface Evidence {
   readonly source: MoveSource | QuestionSource | OwnSource | VoteSource;
 }
 
-/** The meeting or assignment that a pair of marks belongs to. Both are numbered from 1. */
-export type Scope = { readonly meeting: number } | { readonly assignment: number };
-
-/** Each kind of thing that students take part in, as it is described to them and their instructor. */
-export type ActivityDetail =
-  /** Trying the puzzle is enough to take part. */
-  | { readonly kind: 'warm-up'; readonly puzzle?: string; readonly solved?: boolean }
-  | { readonly kind: 'ticket' | 'homework' | 'homework end' }
-  /** All the games of one step together. */
-  | { readonly kind: 'play' }
-  /** `at`: when it began, in milliseconds since 1970. Null if that is no longer known. */
-  | { readonly kind: 'game'; readonly at: number | null }
-  | { readonly kind: 'vote'; readonly question: PosedClassQuestion | null };
-
 export type StepActivity = Exclude<ActivityDetail['kind'], 'game' | 'homework' | 'homework end'>;
-
-/** Names something to take part in. The suffix tells several of one kind apart. */
-export type Activity = `${ActivityDetail['kind']}${'' | ` ${string}`}`;
-
-/** What the server saw of a student who missed an activity. */
-export interface ActivityMiss {
-  /** For how long the activity was open to them, and for how many of those seconds they were disconnected. */
-  readonly seconds: number;
-  readonly offline: number;
-  /** They shared another student's seat, and so couldn't move. */
-  readonly partner?: true;
-  /** They did answer, but it arrived after the activity or its round had closed. */
-  readonly late?: true;
-}
 
 export interface Work {
   readonly evidence: readonly Evidence[];
@@ -217,7 +189,7 @@ export function scopeKey(scope: Scope): string {
   return 'meeting' in scope ? `meeting ${scope.meeting}` : `assignment ${scope.assignment}`;
 }
 
-export type EvidenceEvent =
+export type WorkEvent =
   /** A later attempt at the same decision, question or vote is ignored. */
   | { readonly type: 'observed'; readonly scope: Scope; readonly who: string; readonly evidence: readonly Evidence[] }
   /** These students were offered an activity (`done` is false), or took part in it. Taking part is never undone. */
@@ -231,7 +203,7 @@ export type EvidenceEvent =
       readonly misses?: Readonly<Record<Student, ActivityMiss>>;
     };
 
-export type ParticipatedEvent = Extract<EvidenceEvent, { type: 'participated' }>;
+export type ParticipatedEvent = Extract<WorkEvent, { type: 'participated' }>;
 
 /** Sets whether an activity counts. `withoutActivity` says whose marks it leaves when it is turned off. */
 export interface ActivityCounted {

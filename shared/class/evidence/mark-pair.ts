@@ -1,13 +1,10 @@
 /** A student's two marks, and what a class stores about the marks of its term. */
 import type { Named } from '../../engine/game/protocol-id.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
-import type { Activity, Scope } from './evidence.ts';
+import type { Activity, Scope } from '../base/activities.ts';
 import type { Student } from '../base/people.ts';
 import type { KeyedOwn } from '../base/questions.ts';
-
-/** The two marks, either of which can be the `grade` column of an export. */
-export const MARK_KINDS = ['understanding', 'participation'] as const;
-export type MarkKind = (typeof MARK_KINDS)[number];
+import type { MarkKind, ColumnId } from '../base/columns.ts';
 
 /**
  * The marking scheme of new work. Under it, a blank answer costs nothing, a latecomer has missed what came
@@ -82,13 +79,6 @@ export type MarkPair = Pick<Marks, keyof Participation | 'understanding' | 'inco
   /** No exit ticket counts for this student. Only in the meetings of `Term.counted`. */
   readonly ungraded?: true;
 };
-
-/** A column of the gradebook: `meeting_1`, `meeting_1_continued`, `homework_1` or `upload_1`. */
-export type ColumnId = string;
-
-export function uploadColumnId(number: number): ColumnId {
-  return `upload_${number}`;
-}
 
 /** The limit on uploaded columns, including removed ones. */
 export const MAX_UPLOADS = 100;

@@ -4,18 +4,16 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { Outline, Outlined } from '../../engine/game/outline.ts';
-import { conceptsOf, protocolOfTopic, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
+import { protocolOfTopic, type Concept } from '../../learning/questions/concepts.ts';
 import {
   generateQuestion,
-  generatorField,
   versionedSeed,
   type GeneratorField,
   type Question,
   type QuestionSources,
 } from '../../learning/questions/question.ts';
 import { memo } from '../base/collections.ts';
-import { closeActivity, offerActivity } from '../meetings/participation/counting.ts';
 import {
   isOwn,
   rightOptions,
@@ -27,41 +25,28 @@ import {
   type PosedClassQuestion,
   type QuizCommand,
 } from '../base/questions.ts';
-import { done, type ClassDecision } from '../base/decision.ts';
-import type { ClassEvent, ClassState } from '../base/class.ts';
-import {
-  answerEvidence,
-  isOwnAnswer,
-  isUnanswered,
-  optionOf,
-  quizId,
-  workIn,
-  type Evidence,
-  type Scope,
-} from './evidence.ts';
-import { MAX_SET_QUESTIONS } from '../homework/homework.ts';
+import { done } from '../base/decision.ts';
+import type { EvidenceDecision, EvidenceState, EvidenceEvent } from './types.ts';
+import { answerEvidence, isOwnAnswer, isUnanswered, optionOf, quizId, workIn, type Evidence } from './evidence.ts';
+import type { Scope } from '../base/activities.ts';
 import type { SchemeField } from './mark-pair.ts';
 import type { Student } from '../base/people.ts';
-import type { TicketHolder } from './tries.ts';
-import { TICKET_GRACE_MS } from '../meetings/agenda/agenda.ts';
-import { isFirstMeetingOn } from '../meetings/meeting-list.ts';
-import { isGradedByTicket, schemeOf, sittingOf, timeSince } from '../meetings/sittings.ts';
-import { conceptBlueprint, coveringBlueprint, nextAdaptiveConcept } from './blueprint.ts';
+import { nextAdaptiveConcept } from './blueprint.ts';
 import { conceptAfter, type Mastery } from './mastery.ts';
-import { ownResults, ticketContents, type OwnQuestionResult } from '../meetings/ticket/ticket-contents.ts';
-import { currentTraits } from '../meetings/agenda/step-traits.ts';
 import { BOTH_SIDES_FROM, keepsBothSides, type ConceptSeries } from './both-sides.ts';
 
 /** How many seeds are tried to find a question about a new situation, and how many to find any question that isn't a repeat. */
 const TRIES = { situation: 12, question: 100 };
 
-export interface Quiz extends GeneratorField {
+export interface Quiz extends GeneratorField, SchemeField {
   readonly purpose: 'ticket' | 'homework';
   readonly scope: Scope;
   /** A student in a meeting, or a person in an assignment. */
   readonly who: string;
   /** The student whose meetings guide the choice of questions, if that is known. */
   readonly student: Student | null;
+  /** The class's current sitting. */
+  readonly sitting: number;
   readonly concepts: readonly Concept[];
   readonly size: number;
   /** Whether it belongs to the class's first meeting on its protocol. */
@@ -100,56 +85,12 @@ export interface QuizView extends SchemeField {
   readonly mastery?: Mastery & { readonly waitMs: number };
 }
 
-export interface TicketView {
-  /** How many students are in the meeting, and how many of them have answered or skipped every question. */
-  readonly students: number;
-  readonly finished: number;
-  /** How many have been shown a question, but have not finished. */
-  readonly finishing: number;
-  /** Somebody has answered, so changes to the agenda no longer affect the ticket. */
-  readonly fixed: boolean;
-  readonly own: readonly OwnQuestionResult[];
-  /** The concepts with wrong answers, most missed first, each with its commonest misconception. */
-  readonly revisit: readonly {
-    readonly concept: Concept;
-    readonly answered: number;
-    readonly wrong: number;
-    readonly misconception: Misconception | null;
-  }[];
-}
-
-/** The questions that the current step offers this student. */
-export function quizAtStep(outline: Outline, state: ClassState, student: Student, now: number): Quiz | null {
-  const traits = currentTraits(state.plan);
-  const ticket = ticketOf(outline, state, student);
-  if (traits.ticket === 'open') return ticket;
-  const isExtraTime =
-    traits.ticket === 'finishing' &&
-    state.plan.slide === 0 &&
-    timeSince(state, state.plan.since ?? 0, now) < TICKET_GRACE_MS;
-  if (!isExtraTime || !isGradedByTicket(state, state.meeting)) return null;
-  return isFinishing(outline, state, ticket) ? ticket : null;
-}
-
-/** Whether the student has questions left in a ticket they were shown. The first scheme drops a short one they haven't begun. */
-function isFinishing(outline: Outline, state: ClassState, ticket: Quiz): boolean {
-  const counted = state.term.counted?.[state.meeting];
-  const { length } = answersTo(state, ticket);
-  const hasBegun = length > 0 || 'scheme' in schemeOf(state, { meeting: state.meeting });
-  const isOn = counted === undefined ? ticketContents(outline, state).fixed : (counted.ticket ?? hasBegun);
-  return isOn && posedIn(state, ticket).length > 0 && length < ticket.size;
-}
-
-export function hasSeenTicket(outline: Outline, state: ClassState, student: Student): boolean {
-  return posedIn(state, ticketOf(outline, state, student)).length > 0;
-}
-
 export function decideQuiz(
   protocols: QuestionSources,
-  state: ClassState,
+  state: EvidenceState,
   quiz: Quiz | null,
   command: QuizCommand,
-): ClassDecision {
+): EvidenceDecision {
   if (quiz === null) return { ok: false, code: 'not-offered' };
   const posed = posedIn(state, quiz);
   if (command.type === 'pose')
@@ -167,37 +108,21 @@ export function decideQuiz(
   const answer = evidenceFor(protocols, quiz, asked, command.option);
   if (answer === null) return { ok: false, code: 'not-offered' };
   const { purpose, scope, who } = quiz;
-  const isTicket = purpose === 'ticket';
-  const events: ClassEvent[] = [
-    { type: 'observed', scope, who, evidence: [isTicket ? { ...answer, ticket: true } : answer] },
-  ];
-  if (isTicket && answersTo(state, quiz).length === 0)
-    events.push({ type: 'participated', scope, who: [who], activity: purpose, done: true });
-  return done(...events, ...fixing(state, quiz), ...sealing(state, quiz));
+  return done({
+    type: 'observed',
+    scope,
+    who,
+    evidence: [purpose === 'ticket' ? { ...answer, ticket: true } : answer],
+  });
 }
 
-function sealing(state: ClassState, { purpose, own }: Quiz): readonly ClassEvent[] {
-  const { meeting } = sittingOf(state);
-  const isNew = purpose === 'ticket' && own.length > 0 && state.ticketKeys?.[meeting] === undefined;
-  return isNew ? [{ type: 'keys-sealed', meeting }] : [];
-}
-
-function posing(protocols: QuestionSources, state: ClassState, quiz: Quiz): readonly ClassEvent[] {
+function posing(protocols: QuestionSources, state: EvidenceState, quiz: Quiz): readonly EvidenceEvent[] {
   const posed = posedIn(state, quiz);
   if (posed.length >= quiz.size) return [];
   const generated = generatedIn(posed);
   const event = { type: 'posed', quiz: quizId(quiz) } as const;
   if (posed.length < quiz.size - quiz.own.length) return [{ ...event, ...draw(protocols, state, quiz, generated) }];
-  // Freeze the ticket here too: the student may have only skipped so far, or answered under a release that didn't freeze tickets.
-  return [{ ...event, own: posed.length - generated.length }, ...fixing(state, quiz)];
-}
-
-function fixing(
-  { term, meeting }: ClassState,
-  { purpose, size, own, concepts, isFocused }: Quiz,
-): readonly ClassEvent[] {
-  if (purpose !== 'ticket' || term.ticketSizes[meeting] !== undefined) return [];
-  return [{ type: 'ticket-begun', size, ...(isFocused && { concepts }), ...(own.length > 0 && { questions: own }) }];
+  return [{ ...event, own: posed.length - generated.length }];
 }
 
 /** Null if the question has no such option. */
@@ -209,49 +134,18 @@ function evidenceFor(protocols: QuestionSources, quiz: Quiz, asked: QuizEntry, o
   return { concept: question.concept, right: rightOptions(question).includes(option), helped: false, source };
 }
 
-export function closeTicket(outline: Outline, state: ClassState, now: number): readonly ClassEvent[] {
-  const who = [...state.students.keys()];
-  const anybodyTookPart = who.some((student) => answersTo(state, ticketOf(outline, state, student)).length > 0);
-  const current = { activity: 'ticket', since: state.plan.since } as const;
-  return closeActivity(state, current, now, { who, anybodyTookPart }, recordTicketOffer(outline, state, who));
-}
-
-/** In a ticket that counts, a student who answered nothing has missed the first question that they were shown. */
-export function recordTicketOffer(outline: Outline, state: ClassState, who: readonly Student[]): readonly ClassEvent[] {
-  const tickets = who.map((student) => ticketOf(outline, state, student));
-  const isAnswered = tickets.some((quiz) => answersTo(state, quiz).length > 0);
-  const scope = { meeting: state.meeting };
-  const unanswered = tickets.flatMap((quiz): ClassEvent[] => {
-    if (answersTo(state, quiz).length > 0) return [];
-    const evidence = generatedIn(posedIn(state, quiz).slice(0, 1))
-      .filter(({ seed }) => evidenceOf(state, quiz, seed) === undefined)
-      .map(({ concept, seed }): Evidence => {
-        return {
-          concept,
-          right: false,
-          helped: false,
-          ticket: true,
-          source: { kind: 'question', topic: concept, seed, option: null },
-        };
-      });
-    return evidence.length === 0 ? [] : [{ type: 'observed', scope, who: quiz.who, evidence }];
-  });
-  const fixed = isAnswered ? [] : tickets.slice(0, 1).flatMap((quiz) => fixing(state, quiz));
-  return [...fixed, ...unanswered, ...offerActivity(state, 'ticket', who)];
-}
-
 const SHOWN = memo<readonly (ClassQuestion | undefined)[]>();
 
-export function quizView(protocols: QuestionSources, state: ClassState, quiz: Quiz): QuizView {
+export function quizView(protocols: QuestionSources, state: EvidenceState, quiz: Quiz): QuizView {
   const posed = posedIn(state, quiz);
   const answers = answersTo(state, quiz);
-  const { purpose, size } = quiz;
+  const { purpose, size, scheme } = quiz;
   const counts = {
     purpose,
     size,
     answered: answers.length,
     right: answers.filter(({ right }) => right).length,
-    ...schemeOf(state, quiz.scope),
+    ...(scheme && { scheme }),
   };
   if (posed.length === 0) return { ...counts, current: null };
   const questions = SHOWN(posed.some((one) => 'own' in one) ? [posed, quiz.own] : [posed], () =>
@@ -284,73 +178,15 @@ export function sealedQuiz(view: QuizView): QuizView {
   };
 }
 
-const TICKETS = memo<TicketView>();
-
-/** `holders`: one for each student in the meeting. */
-export function ticketView(outline: Outline, state: ClassState, holders: readonly TicketHolder[]): TicketView {
-  const { portfolio, meeting, settings, term } = state;
-  return TICKETS(
-    [holders, workIn(portfolio, { meeting }), settings, ticketContents(outline, state), state.quizzes, term.counted],
-    () => countTickets(outline, state, holders),
-  );
-}
-
-function countTickets(outline: Outline, state: ClassState, holders: readonly TicketHolder[]): TicketView {
-  const tickets = holders.map(({ counted }) => ticketOf(outline, state, counted));
-  const all = tickets.flatMap((quiz) => answersTo(state, quiz));
-  const revisit = conceptsOf(outline).map((concept) => {
-    const answers = all.filter((one) => one.concept === concept);
-    const beliefs = answers.flatMap(({ misconception }) => misconception ?? []);
-    const count = (belief: Misconception): number => beliefs.filter((one) => one === belief).length;
-    const [misconception = null] = [...new Set(beliefs)].sort((a, b) => count(b) - count(a));
-    return { concept, answered: answers.length, wrong: answers.filter(({ right }) => !right).length, misconception };
-  });
-  const { size, own, fixed } = ticketContents(outline, state);
-  const isOpen = (who: Student): boolean => answeredOrSkippedCount(state, ticketOf(outline, state, who)) < size;
-  // A student who has finished on a later device won't return to the try that counts.
-  const unfinished = holders.filter(({ counted, latest }) => isOpen(counted) && isOpen(latest));
-  return {
-    students: tickets.length,
-    finished: tickets.length - unfinished.length,
-    finishing: unfinished.filter(({ counted }) => isFinishing(outline, state, ticketOf(outline, state, counted)))
-      .length,
-    fixed,
-    own: ownResults(own, all),
-    revisit: revisit.filter(({ wrong }) => wrong > 0).toSorted((a, b) => b.wrong - a.wrong),
-  };
-}
-
-export function ticketOf(outline: Outline, state: ClassState, student: Student): Quiz {
-  const { meeting } = state;
-  const { size, own, concepts: named } = ticketContents(outline, state);
-  const isFocused = named.length > 0;
-  const [concepts, spread] = isFocused ? [named, coveringBlueprint] : [conceptsOf(outline), conceptBlueprint];
-  return {
-    purpose: 'ticket',
-    scope: { meeting },
-    who: student,
-    student,
-    concepts,
-    ...generatorField(state.plan.generator),
-    isIntroductory: () => isFirstMeetingOn(state, outline.id, sittingOf(state).meeting),
-    isFocused,
-    size,
-    own,
-    blueprint: isGradedByTicket(state, meeting)
-      ? (protocols) => spread(protocols, concepts, size - own.length, sittingOf(state).meeting - 1)
-      : null,
-  };
-}
-
 function questionId(quiz: Quiz, index: number): string {
   return `${quizId(quiz)}-${index + 1}`;
 }
 
-export function posedIn({ quizzes }: ClassState, quiz: Quiz): readonly QuizEntry[] {
+export function posedIn({ quizzes }: EvidenceState, quiz: Quiz): readonly QuizEntry[] {
   return quizzes.get(quizId(quiz)) ?? [];
 }
 
-function generatedIn(posed: readonly QuizEntry[]): readonly QuestionSeed[] {
+export function generatedIn(posed: readonly QuizEntry[]): readonly QuestionSeed[] {
   return posed.filter((one) => 'seed' in one);
 }
 
@@ -358,15 +194,15 @@ export function questionIn(protocols: QuestionSources, { own }: Quiz, posed: Qui
   return 'own' in posed ? own[posed.own] : questionOf(protocols, posed);
 }
 
-function evidenceIn({ portfolio }: ClassState, scope: Scope, who: string | null): readonly Evidence[] {
+function evidenceIn({ portfolio }: EvidenceState, scope: Scope, who: string | null): readonly Evidence[] {
   return (who === null ? undefined : workIn(portfolio, scope).get(who))?.evidence ?? [];
 }
 
-function evidenceOf(state: ClassState, { scope, who }: Quiz, seed: string): Evidence | undefined {
+export function evidenceOf(state: EvidenceState, { scope, who }: Quiz, seed: string): Evidence | undefined {
   return evidenceIn(state, scope, who).find(({ source }) => source.kind === 'question' && source.seed === seed);
 }
 
-export function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
+export function answersTo(state: EvidenceState, quiz: Quiz): readonly Evidence[] {
   const posed = posedIn(state, quiz);
   if (posed.length === 0) return [];
   const evidence = evidenceIn(state, quiz.scope, quiz.who);
@@ -380,7 +216,7 @@ export function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
 
 const ANSWERS = memo<readonly Evidence[]>();
 
-export function quizAnswerTo(state: ClassState, quiz: Quiz, posed: QuizEntry): Evidence | undefined {
+export function quizAnswerTo(state: EvidenceState, quiz: Quiz, posed: QuizEntry): Evidence | undefined {
   return answersTo(state, quiz).find(({ source }) =>
     'own' in posed
       ? source.kind === 'own' && source.index === posed.own
@@ -388,14 +224,19 @@ export function quizAnswerTo(state: ClassState, quiz: Quiz, posed: QuizEntry): E
   );
 }
 
-export function answeredOrSkippedCount(state: ClassState, quiz: Quiz): number {
+export function answeredOrSkippedCount(state: EvidenceState, quiz: Quiz): number {
   const posed = posedIn(state, quiz);
   const last = posed.at(-1);
   return posed.length - Number(last !== undefined && !last.skipped && quizAnswerTo(state, quiz, last) === undefined);
 }
 
 /** The question after `posed`. Its seed is derived from the hash of the instructor's token, which no view contains. */
-function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: readonly QuestionSeed[]): QuestionSeed {
+function draw(
+  protocols: QuestionSources,
+  state: EvidenceState,
+  quiz: Quiz,
+  posed: readonly QuestionSeed[],
+): QuestionSeed {
   const seed = hashOf(`${state.link} ${questionId(quiz, posed.length)}`);
   const last = posed.at(-1)?.concept;
   const planned = quiz.mastery ? conceptAfter(quiz.mastery, last) : quiz.blueprint?.(protocols)[posed.length];
@@ -467,14 +308,16 @@ function hashOf(text: string): string {
   return bytesToHex(sha256(utf8ToBytes(text))).slice(0, 20);
 }
 
-function conceptInDoubt(state: ClassState, quiz: Quiz, last: Concept | undefined, seed: string): Concept {
+function conceptInDoubt(state: EvidenceState, quiz: Quiz, last: Concept | undefined, seed: string): Concept {
   const meeting = (number: number) => evidenceIn(state, { meeting: number }, quiz.student);
   // Homework may be done after the next meeting has been started, so it looks one meeting further back.
   const evidence =
     'meeting' in quiz.scope
-      ? meeting(state.meeting)
-      : [...meeting(state.meeting - 1), ...meeting(state.meeting), ...evidenceIn(state, quiz.scope, quiz.who)];
+      ? meeting(quiz.sitting)
+      : [...meeting(quiz.sitting - 1), ...meeting(quiz.sitting), ...evidenceIn(state, quiz.scope, quiz.who)];
   // The choice of concept would hint at a sealed key.
   const unsealed = evidence.filter((one) => !isOwnAnswer(one));
   return nextAdaptiveConcept(quiz.concepts, unsealed, last, seed);
 }
+
+export const MAX_SET_QUESTIONS = 40;

@@ -1,5 +1,4 @@
 /** What a protocol supplies for teaching a class: the `teaching` part. Its types are erased, like the engine's. */
-import type { WholeTable } from '../meetings/discussion/discussion.ts';
 import type { Move } from '../../engine/game/commands.ts';
 import type { GameEvent } from '../../engine/game/events.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
@@ -136,3 +135,6 @@ export interface TeachingPart {
   readonly discussing: DiscussionSource;
   readonly playing: StudentSimulator;
 }
+
+/** A finished game's table of rounds. Its format is known only to the protocol's own pages. */
+export type WholeTable = readonly unknown[];

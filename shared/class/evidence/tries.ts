@@ -1,5 +1,6 @@
 /** A try is one pseudonym's answers to work that can be done only once. docs/instructors/students.md says which try counts. */
-import { type Scope, type Work } from './evidence.ts';
+import type { Work } from './evidence.ts';
+import type { Scope } from '../base/activities.ts';
 import type { RecordId, Student, Trust } from '../base/people.ts';
 import type { Section } from '../base/sections.ts';
 

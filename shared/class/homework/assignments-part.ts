@@ -1,142 +1,45 @@
-/** A class's own lessons, and its homework: preparing it, assigning it and changing its terms. */
+/** Preparing homework, assigning it and changing its terms. */
 import { selectableProtocols, type Outline } from '../../engine/game/outline.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
 import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
-import type { Lesson } from '../../learning/lessons/lesson.ts';
 import { allClassPuzzles } from '../../learning/puzzles/puzzles.ts';
 import { allConcepts, protocolOfTopic } from '../../learning/questions/concepts.ts';
-import { withEntry } from '../base/collections.ts';
 import { solvableItems } from './course-work.ts';
-import { homeworkColumnId } from '../marks/gradebook.ts';
-import type { ClassPart } from '../base/part.ts';
-import type { ClassEvent, ClassState } from '../base/class.ts';
-import { done, refuse, type ClassDecision } from '../base/decision.ts';
+import { homeworkColumnId } from '../base/columns.ts';
+import { done, refuse } from '../base/decision.ts';
+import type {
+  HomeworkDecision,
+  HomeworkPart,
+  AssignmentsDeclaration,
+  HomeworkEvent,
+  HomeworkState,
+  AssignCommand,
+} from './types.ts';
 import {
   contentsOf,
   MAX_ASSIGNMENTS,
-  MAX_LESSONS,
   sealedDraft,
   showsKeysAtOnce,
   withoutQuestions,
-  type Assignment,
-  type AssignmentTerms,
   type HomeworkDraft,
   type Homework,
   type Practice,
   type SavedHomeworkDraft,
   type TaskInput,
 } from './homework.ts';
-import { chosenScheme, type SchemeChoice, type SchemeField } from '../evidence/mark-pair.ts';
+import { chosenScheme } from '../evidence/mark-pair.ts';
 import type { MeetingKey } from '../meetings/meeting.ts';
 import { keyOwnQuestion } from '../base/questions.ts';
-import { meetingProtocol, type ClassProtocols } from '../base/protocol.ts';
-import { assignmentIn, draftIn, homeworkCount } from './assignments.ts';
-import { findMeeting, isFirstMeetingOn, meetingsIn, meetingSummaries, positionIn } from '../meetings/meeting-list.ts';
-import { rulesOf } from '../meetings/steps/table.ts';
-import { decideCountColumn } from '../evidence/portfolio-part.ts';
+import type { ClassProtocols } from '../base/protocol.ts';
+import { meetingProtocol } from '../meetings/sittings.ts';
+import { assignmentIn, draftIn, homeworkCount, withTerms } from './assignments.ts';
+import { findMeeting, isFirstMeetingOn, meetingSummaries, positionIn } from '../meetings/meeting-list.ts';
+import { decideCountColumn } from '../evidence/portfolio.ts';
 import { generatorField, newestGenerator } from '../../learning/questions/question.ts';
 
-interface Assignments {
-  state: {
-    /** The class's own lessons, by id. */
-    readonly lessons: ReadonlyMap<string, Lesson>;
-    /** Assignment number 1 is at index 0. */
-    readonly assignments: readonly Assignment[];
-    readonly drafts?: readonly SavedHomeworkDraft[];
-    /** The highest id that a draft has had. */
-    readonly lastDraft?: number;
-    /** When a copied class is to hold its first meeting, in milliseconds since 1970. Its drafts' deadlines assume that. */
-    readonly start?: number;
-  };
-  commands:
-    /** Saves this lesson in the class. It replaces any lesson with the same id. */
-    | { readonly type: 'keep-lesson'; readonly lesson: Lesson }
-    | { readonly type: 'drop-lesson'; readonly lesson: string }
-    | { readonly type: 'save-draft'; readonly homework: HomeworkDraft; readonly replaces?: number }
-    | { readonly type: 'drop-draft'; readonly draft: number }
-    | (Assigning & {
-        /** The lesson's id. It is played without help. `own`: it is one of the class's lessons. */
-        readonly lesson: string;
-        readonly own: boolean;
-      })
-    | (Assigning & { readonly task: TaskInput })
-    /** Sets whether attempts may start, and the deadline in milliseconds since 1970. */
-    | {
-        readonly type: 'set-assignment';
-        readonly assignment: number;
-        readonly open: boolean;
-        readonly until: number | null;
-        /** The terms as the sender saw them. Only those that differ from these are changed. */
-        readonly seen?: { readonly open: boolean; readonly until: number | null };
-      }
-    /** Makes it the homework of another meeting, or of none. */
-    | { readonly type: 'move-assignment'; readonly assignment: number; readonly meeting: MeetingKey | null }
-    | { readonly type: 'drop-assignment'; readonly assignment: number };
-  events:
-    | { readonly type: 'lesson-kept'; readonly lesson: Lesson }
-    | { readonly type: 'lesson-dropped'; readonly lesson: string }
-    /**
-     * `unsealed`: the instructor chose to show the keys at once. Without it, a draft is sealed whatever its task says, because
-     * earlier releases stored the five-week unit's questions unsealed without asking.
-     */
-    | (SavedHomeworkDraft & { readonly type: 'draft-saved'; readonly replaces?: number; readonly unsealed?: true })
-    | { readonly type: 'draft-dropped'; readonly draft: number }
-    | { readonly type: 'start-set'; readonly at: number }
-    | (Homework &
-        Pick<Assignment, 'generator' | 'introductory' | 'practice'> & {
-          readonly type: 'assigned';
-          readonly assignment: number;
-          readonly title: string | null;
-          readonly until: number | null;
-          readonly records?: readonly string[];
-          readonly required?: true;
-          readonly scheme?: SchemeField['scheme'];
-          readonly meeting?: MeetingKey;
-        })
-    | {
-        readonly type: 'assignment-set';
-        readonly assignment: number;
-        readonly open: boolean;
-        readonly until: number | null;
-      }
-    | { readonly type: 'assignment-moved'; readonly assignment: number; readonly meeting: MeetingKey | null }
-    | { readonly type: 'assignment-dropped'; readonly assignment: number };
-}
-
-interface Assigning extends SchemeChoice {
-  readonly type: 'assign';
-  readonly title: string | null;
-  readonly until: number | null;
-  readonly records?: readonly string[];
-  /** Takes the place of `records`. */
-  readonly practice?: Practice;
-  readonly leftOut?: boolean;
-  readonly draft?: number;
-  readonly meeting?: MeetingKey | null;
-  /** The last assignment that the sender saw, or 0. The command does nothing if its homework has been assigned since. */
-  readonly after?: number;
-}
-
-declare module '../base/class.ts' {
-  interface DeclaredParts {
-    homework: Assignments;
-  }
-}
-
-export const homeworkPart: ClassPart<Assignments> = {
-  state: { lessons: new Map(), assignments: [] },
+export const assignmentsPart: HomeworkPart<AssignmentsDeclaration> = {
+  state: { assignments: [] },
   commands: {
-    'keep-lesson'(state, { lesson }) {
-      const full = state.lessons.size >= MAX_LESSONS && !state.lessons.has(lesson.id);
-      return full ? refuse('too-many-lessons') : done({ type: 'lesson-kept', lesson });
-    },
-    'drop-lesson'(state, { lesson }) {
-      if (!state.lessons.has(lesson)) return done();
-      const isPlayed = meetingsIn(state).some(({ steps }) =>
-        steps.some((step) => rulesOf(step).plays?.(step).lesson === lesson),
-      );
-      return isPlayed ? refuse('lesson-in-use') : done({ type: 'lesson-dropped', lesson });
-    },
     'save-draft'(state, command, { protocols }) {
       const homework = inheriting(command.homework, draftIn(state, command.replaces));
       const checked = admit(protocols, state, homework, command.replaces);
@@ -198,16 +101,6 @@ export const homeworkPart: ClassPart<Assignments> = {
       assignmentIn(state, assignment) === null ? done() : done({ type: 'assignment-dropped', assignment }),
   },
   events: {
-    'lesson-kept': ({ lessons }, { lesson }) => ({ lessons: withEntry(lessons, lesson.id, lesson) }),
-    /** Drafts that play the deleted lesson keep a copy of it, as assignments do. */
-    'lesson-dropped'(state, { lesson }) {
-      const copy = state.lessons.get(lesson);
-      const drafts = state.drafts?.map(({ id, homework }) => {
-        const playsIt = 'lesson' in homework && homework.own && homework.lesson === lesson;
-        return { id, homework: playsIt && copy ? { ...homework, copy } : homework };
-      });
-      return { lessons: new Map([...state.lessons].filter(([id]) => id !== lesson)), ...(drafts && { drafts }) };
-    },
     'draft-saved'({ drafts = [], lastDraft = 0 }, { id, homework, replaces, unsealed }) {
       const at = drafts.findIndex((one) => one.id === replaces);
       const saved = { id, homework: unsealed ? homework : sealedDraft(homework) };
@@ -249,6 +142,15 @@ export const homeworkPart: ClassPart<Assignments> = {
     'assignment-dropped': (state, { assignment }) => withTerms(state, assignment, { open: false, gone: true }),
   },
   follows: {
+    /** Drafts that play the deleted lesson keep a copy of it, as assignments do. */
+    'lesson-dropped'(state, { lesson }) {
+      const copy = state.lessons.get(lesson);
+      const drafts = state.drafts?.map(({ id, homework }) => {
+        const playsIt = 'lesson' in homework && homework.own && homework.lesson === lesson;
+        return { id, homework: playsIt && copy ? { ...homework, copy } : homework };
+      });
+      return drafts ? { drafts } : {};
+    },
     attempted: (state, { assignment, script }) => (script ? withTerms(state, assignment, { script }) : {}),
     'homework-restarted': (state, { assignment, people }) =>
       withTerms(state, assignment, { restarted: [...(state.assignments[assignment - 1]?.restarted ?? []), ...people] }),
@@ -260,15 +162,7 @@ export const homeworkPart: ClassPart<Assignments> = {
   },
 };
 
-export function withTerms(
-  { assignments }: ClassState,
-  number: number,
-  change: Partial<AssignmentTerms & { script: Lesson }>,
-): Pick<ClassState, 'assignments'> {
-  return { assignments: assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one)) };
-}
-
-function draftSaved(draft: SavedHomeworkDraft, replaces: number | undefined): ClassEvent {
+function draftSaved(draft: SavedHomeworkDraft, replaces: number | undefined): HomeworkEvent {
   return {
     type: 'draft-saved',
     ...draft,
@@ -278,7 +172,7 @@ function draftSaved(draft: SavedHomeworkDraft, replaces: number | undefined): Cl
 }
 
 /** Handles an assign command that lost a race to a colleague who assigned the same homework or drafted another. Otherwise null. */
-function ifOvertaken(state: ClassState, { after, draft, meeting, title }: Assigning): ClassDecision | null {
+function ifOvertaken(state: HomeworkState, { after, draft, meeting, title }: AssignCommand): HomeworkDecision | null {
   if (after === undefined || draftIn(state, draft) !== undefined) return null;
   const meetings = meetingSummaries(state);
   const followsMeeting = (one: Pick<HomeworkDraft, 'meeting'>): boolean =>
@@ -300,7 +194,7 @@ function inheriting<Next extends HomeworkDraft>(next: Next, replaced: HomeworkDr
 }
 
 /** The homework as students would get it, or the reason why the class can't have it. */
-function admit(protocols: ClassProtocols, state: ClassState, draft: HomeworkDraft, replaces: number | undefined) {
+function admit(protocols: ClassProtocols, state: HomeworkState, draft: HomeworkDraft, replaces: number | undefined) {
   if (replaces !== undefined && draftIn(state, replaces) === undefined) return 'changed-meanwhile';
   const homework = homeworkOf(protocols, state, draft);
   if (homework === null) return 'unknown-lesson';
@@ -309,7 +203,7 @@ function admit(protocols: ClassProtocols, state: ClassState, draft: HomeworkDraf
 }
 
 /** Gives each of two meetings the other's homework. A draft keeps its id, because what it says hasn't changed. */
-export function swapHomework(state: ClassState, one: MeetingKey, other: MeetingKey): readonly ClassEvent[] {
+export function swapHomework(state: HomeworkState, one: MeetingKey, other: MeetingKey): readonly HomeworkEvent[] {
   const meetings = meetingSummaries(state);
   const targets = new Map([
     [positionIn(meetings, one), other],
@@ -318,7 +212,7 @@ export function swapHomework(state: ClassState, one: MeetingKey, other: MeetingK
   const targetOf = ({ meeting }: Pick<HomeworkDraft, 'meeting'>) => targets.get(positionIn(meetings, meeting));
   const drafts = (state.drafts ?? []).filter(({ homework }) => targetOf(homework) !== undefined);
   return [
-    ...state.assignments.flatMap((terms, i): ClassEvent[] => {
+    ...state.assignments.flatMap((terms, i): HomeworkEvent[] => {
       const meeting = targetOf(terms);
       return meeting === undefined ? [] : [{ type: 'assignment-moved', assignment: i + 1, meeting }];
     }),
@@ -348,7 +242,7 @@ function taskToAssign(outline: Outline, task: TaskInput): Homework {
   return { task: withoutQuestions(task), questions, uniform: true };
 }
 
-export function homeworkOf(protocols: ClassProtocols, state: ClassState, draft: HomeworkDraft): Homework | null {
+export function homeworkOf(protocols: ClassProtocols, state: HomeworkState, draft: HomeworkDraft): Homework | null {
   if ('task' in draft) return taskToAssign(meetingProtocol(protocols, state).outline, draft.task);
   const { lesson: id, own, copy } = draft;
   const lesson = own ? (state.lessons.get(id) ?? copy) : findBuiltInLesson(protocols, id);

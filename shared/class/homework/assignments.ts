@@ -4,12 +4,11 @@ import { roleInLesson } from '../../learning/course/lesson-outlines.ts';
 import type { LessonRole } from '../../learning/lessons/goals.ts';
 import { questionStepIndexes } from '../../learning/lessons/scene-questions.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
-import { memo } from '../base/collections.ts';
+import { memo, withEntry } from '../base/collections.ts';
 import { workIn } from '../evidence/evidence.ts';
 import {
   contentsOf,
   MAX_ATTEMPTS,
-  MAX_SET_QUESTIONS,
   STREAK_LIMITS,
   type Assignment,
   type AssignmentTerms,
@@ -21,9 +20,12 @@ import {
   type Worksheet,
   type WorkTerms,
 } from './homework.ts';
+import { MAX_SET_QUESTIONS } from '../evidence/quiz.ts';
 import type { RecordId, Person } from '../base/people.ts';
-import type { ClassState } from '../base/class.ts';
 import type { Section, SectionDeadline } from '../base/sections.ts';
+import type { HomeworkState } from './types.ts';
+import type { SchemeField } from '../evidence/mark-pair.ts';
+import type { KeyedOwn } from '../base/questions.ts';
 
 /** A generated set that is long enough to tell a misconception from a slip: about two questions on each non-core concept. */
 export function questionSet(concepts: readonly Concept[]): Extract<Task, { kind: 'questions' }> {
@@ -42,13 +44,13 @@ export function masteryCount(concepts: readonly Concept[], inARow: number): numb
   return Math.min(MAX_SET_QUESTIONS, inARow * concepts.length);
 }
 
-type Assigning = Pick<ClassState, 'assignments' | 'attempts' | 'worksheets'>;
+type Assigning = Pick<HomeworkState, 'assignments' | 'attempts' | 'worksheets'>;
 
-export function draftIn({ drafts = [] }: ClassState, id: number | undefined): HomeworkDraft | undefined {
+export function draftIn({ drafts = [] }: HomeworkState, id: number | undefined): HomeworkDraft | undefined {
   return drafts.find((one) => one.id === id)?.homework;
 }
 
-export function homeworkCount({ assignments, drafts = [] }: ClassState): number {
+export function homeworkCount({ assignments, drafts = [] }: HomeworkState): number {
   return assignments.filter(({ gone }) => !gone).length + drafts.length;
 }
 
@@ -74,14 +76,14 @@ interface Assignee {
  * begun it keeps it when their work is moved to another record. `record` is null for a stranger, who may do any of them, or
  * trying names would show who was chosen.
  */
-export function isAssignedTo(state: ClassState, number: number, record: Assignee | null): boolean {
+export function isAssignedTo(state: HomeworkState, number: number, record: Assignee | null): boolean {
   const chosen = state.assignments[number - 1]?.records;
   if (chosen === undefined || record === null || cameAfter(record, number)) return true;
   const hasWorked = (who: string): boolean => hasBegun(state, number, who) || isRestarted(state, number, who);
   return record.parts.some(({ id }) => chosen.includes(id)) || givenTo(state, number, record).some(hasWorked);
 }
 
-export function starterOf(state: ClassState, number: number, record: Assignee | null, by: Starter): Starter {
+export function starterOf(state: HomeworkState, number: number, record: Assignee | null, by: Starter): Starter {
   const chosen = state.assignments[number - 1]?.records ?? [];
   return record?.parts.some(({ id }) => chosen.includes(id)) ? { ...by, isChosen: true } : by;
 }
@@ -90,7 +92,7 @@ export function starterOf(state: ClassState, number: number, record: Assignee | 
  * The pseudonyms whose work on an assignment shows that it was given to the student. A device that has only typed a name may do any
  * assignment, and that changes neither whom it is for nor their concepts. Earlier releases didn't note under whose name work began.
  */
-function givenTo(state: ClassState, number: number, { pseudonyms, parts }: Assignee): readonly string[] {
+function givenTo(state: HomeworkState, number: number, { pseudonyms, parts }: Assignee): readonly string[] {
   const unknown = parts.flatMap((part) => (part.unknown ? part.pseudonyms : []));
   return pseudonyms.filter((who) => {
     const by = startsAt(state, number, who)[0]?.by;
@@ -99,7 +101,7 @@ function givenTo(state: ClassState, number: number, { pseudonyms, parts }: Assig
 }
 
 /** The student's worksheets that have the concepts which they were given. */
-export function givenSheets(state: ClassState, number: number, record: Assignee): readonly Worksheet[] {
+export function givenSheets(state: HomeworkState, number: number, record: Assignee): readonly Worksheet[] {
   return givenTo(state, number, record)
     .flatMap((who) => state.worksheets.get(number)?.get(who) ?? [])
     .filter(({ by, concepts }) => by === undefined || concepts !== undefined);
@@ -110,7 +112,7 @@ export const cameAfter = ({ since = 0 }: Assignee, number: number): boolean => n
 
 /** The concepts of an assignment's `practice` that are this student's. Undefined if they get the whole task. */
 export function conceptsFor(
-  state: ClassState,
+  state: HomeworkState,
   number: number,
   record: Assignee | null,
 ): readonly Concept[] | undefined {
@@ -120,19 +122,19 @@ export function conceptsFor(
 }
 
 /** The concepts that the instructor chose for this student, if any. */
-export function practiceFor(state: ClassState, number: number, record: Assignee): readonly Concept[] | undefined {
+export function practiceFor(state: HomeworkState, number: number, record: Assignee): readonly Concept[] | undefined {
   const { practice = [] } = state.assignments[number - 1] ?? {};
   const own = practice.filter(({ records }) => record.parts.some(({ id }) => records.includes(id)));
   return own.length === 0 || cameAfter(record, number) ? undefined : own.map(({ concept }) => concept);
 }
 
-export function hasBegun({ worksheets, attemptRooms }: ClassState, assignment: number, who: Person): boolean {
+export function hasBegun({ worksheets, attemptRooms }: HomeworkState, assignment: number, who: Person): boolean {
   return [worksheets, attemptRooms].some((all) => all.get(assignment)?.has(who));
 }
 
 /** This person's worksheet, and each of their stored attempts. */
 export function startsAt(
-  { worksheets, attemptRooms, attempts }: ClassState,
+  { worksheets, attemptRooms, attempts }: HomeworkState,
   assignment: number,
   who: Person,
 ): readonly (Worksheet | Attempt)[] {
@@ -147,7 +149,7 @@ export function isRestarted({ assignments }: Assigning, assignment: number, who:
 }
 
 /** Whether the student has answered the last question, solved the last puzzle or played the lesson to its end. */
-export function hasFinished({ portfolio }: ClassState, assignment: number, record: Assignee | null): boolean {
+export function hasFinished({ portfolio }: HomeworkState, assignment: number, record: Assignee | null): boolean {
   const isDone = (who: string) => workIn(portfolio, { assignment }).get(who)?.activities['homework end'] === true;
   return record?.pseudonyms.some((who) => who.startsWith('p') && isDone(who)) ?? false;
 }
@@ -241,7 +243,7 @@ export function attemptRefusal(
 }
 
 export function worksheetRefusal(
-  state: ClassState,
+  state: HomeworkState,
   { assignment: number, person, at, isExpected, ...terms }: Omit<AttemptStart, 'role'>,
 ): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | null {
   const assignment = assignmentIn(state, number);
@@ -282,15 +284,50 @@ export function attemptToEvict(
   return spare;
 }
 
-export function worksheetsAt({ worksheets }: ClassState, assignment: number): readonly Worksheet[] {
+export function worksheetsAt({ worksheets }: HomeworkState, assignment: number): readonly Worksheet[] {
   return [...(worksheets.get(assignment)?.values() ?? [])];
 }
 
-export function worksheetByToken(state: ClassState, assignment: number, tokenHash: string): Worksheet | null {
+export function worksheetByToken(state: HomeworkState, assignment: number, tokenHash: string): Worksheet | null {
   return worksheetsAt(state, assignment).find(({ tokens }) => tokens.includes(tokenHash)) ?? null;
 }
 
-export function hasSharedBlueprint(state: ClassState, number: number): boolean {
+export function hasSharedBlueprint(state: HomeworkState, number: number): boolean {
   const assignment = assignmentIn(state, number);
   return assignment !== null && 'uniform' in assignment;
+}
+
+export function withTerms(
+  { assignments }: HomeworkState,
+  number: number,
+  change: Partial<AssignmentTerms & { script: Lesson }>,
+): Pick<HomeworkState, 'assignments'> {
+  return { assignments: assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one)) };
+}
+
+/** The puzzles and course items that homework and its drafts use. */
+export function puzzlesInHomework({ assignments, drafts = [] }: HomeworkState): readonly string[] {
+  const homework = [...assignments.filter(({ gone }) => !gone), ...drafts.map((one) => one.homework)];
+  return homework.flatMap((one) => ('task' in one && one.task.kind !== 'own' ? contentsOf(one.task).items : []));
+}
+
+/** An assignment's marking scheme, as a field to pass on. */
+export function assignmentScheme({ assignments }: HomeworkState, assignment: number): SchemeField {
+  const { scheme } = assignments[assignment - 1] ?? {};
+  return scheme === undefined ? {} : { scheme };
+}
+
+/** The instructor's own questions in an assignment. */
+export function ownQuestionsOf({ assignments }: HomeworkState, number: number): readonly KeyedOwn[] {
+  const assignment = assignments[number - 1];
+  return assignment !== undefined && 'task' in assignment ? (assignment.questions ?? []) : [];
+}
+
+export function withAttempt(
+  { attempts }: HomeworkState,
+  room: string,
+  change: Partial<Attempt>,
+): HomeworkState['attempts'] {
+  const attempt = attempts.get(room);
+  return attempt === undefined ? attempts : withEntry(attempts, room, { ...attempt, ...change });
 }

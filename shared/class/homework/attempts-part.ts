@@ -1,21 +1,7 @@
 /** Students' work on homework: their attempts at its lessons, and the worksheets of its questions and puzzles. */
-import type { LessonRole } from '../../learning/lessons/goals.ts';
-import type { Lesson } from '../../learning/lessons/lesson.ts';
-import type { LessonResult } from '../../learning/lessons/result.ts';
-import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import { mapped, withEntry, without, withoutEntry } from '../base/collections.ts';
-import { logAsEvent, type ClassPart } from '../base/part.ts';
-import type { ClassState } from '../base/class.ts';
 import { done, refuse } from '../base/decision.ts';
-import {
-  type Attempt,
-  type AttemptStart,
-  type Starter,
-  type Worksheet,
-  type WorksheetStart,
-  type WorkTerms,
-} from './homework.ts';
-import type { Person } from '../base/people.ts';
+import type { Attempt, Worksheet } from './homework.ts';
 import { passLesson } from './worksheets.ts';
 import {
   assignmentIn,
@@ -25,80 +11,16 @@ import {
   hasBegun,
   worksheetByToken,
   worksheetRefusal,
+  withAttempt,
 } from './assignments.ts';
 import { evolveEarlierWork } from './earlier-work.ts';
 import { noteLateness } from './overdue.ts';
-
-type AttemptsRecord =
-  /** The tokens of these people's worksheets and attempts stop working. Null stands for everyone's worksheets. */
-  | { readonly type: 'signed-out'; readonly people: readonly Person[] | null }
-  /** These people's work on the assignment is deleted. Their students do it again under other pseudonyms. */
-  | { readonly type: 'homework-restarted'; readonly assignment: number; readonly people: readonly Person[] };
-
-interface Attempts {
-  state: {
-    /** By the code of the room that each is played in. */
-    readonly attempts: ReadonlyMap<string, Attempt>;
-    /** The rooms of the attempts, by assignment and person. Those of deleted attempts stay listed. */
-    readonly attemptRooms: ReadonlyMap<number, ReadonlyMap<Person, readonly string[]>>;
-    /** The rooms of the attempts that have no result, each with its assignment. Those of deleted attempts stay listed. */
-    readonly unscored: ReadonlyMap<string, number>;
-    /** By assignment and person. */
-    readonly worksheets: ReadonlyMap<number, ReadonlyMap<Person, Worksheet>>;
-    /** By assignment, the people whose work dates from release 0.3.0 or before, and counts as it did then. */
-    readonly earlierWork: ReadonlyMap<number, ReadonlyMap<Person, true>>;
-    /** The number of people who ever began an attempt or a worksheet. It determines the next pseudonym. */
-    readonly people: number;
-  };
-  internalCommands:
-    | (AttemptStart & {
-        readonly type: 'attempt';
-        readonly token: string;
-        readonly room: string;
-      })
-    | { readonly type: 'score'; readonly room: string; readonly result: LessonResult }
-    /** Begins a person's worksheet, or opens it in another browser. */
-    | (WorksheetStart &
-        WorkTerms & {
-          readonly type: 'begin-worksheet';
-          /** The class expects this student, so a full assignment still takes them. */
-          readonly isExpected?: boolean;
-        })
-    | AttemptsRecord;
-  events:
-    /** `token` is the SHA-256 of the token for this attempt's room. */
-    | {
-        readonly type: 'attempted';
-        readonly by?: Starter;
-        readonly device?: string;
-        readonly lesson?: string;
-        readonly assignment: number;
-        readonly person: Person;
-        readonly token: string;
-        readonly room: string;
-        readonly role: LessonRole;
-        readonly at: number;
-        /** Only in logs of earlier releases: it played a version-1 lesson in place of the built-in one. */
-        readonly scripted?: true;
-        /** Only the assignment's first scripted attempt carries the lesson. */
-        readonly script?: Lesson;
-      }
-    | { readonly type: 'scored'; readonly room: string; readonly result: LessonResult }
-    | (WorksheetStart & { readonly type: 'worksheet-begun' })
-    /** `puzzle` is the id of any item of the worksheet. */
-    | { readonly type: 'solved'; readonly assignment: number; readonly person: Person; readonly puzzle: PuzzleId }
-    | AttemptsRecord;
-}
-
-declare module '../base/class.ts' {
-  interface DeclaredParts {
-    attempts: Attempts;
-  }
-}
+import type { HomeworkPart, AttemptsDeclaration, HomeworkState } from './types.ts';
+import { withoutEvidence } from '../evidence/portfolio.ts';
 
 const MAX_TOKENS = 4;
 
-export const attemptsPart: ClassPart<Attempts> = {
+export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
   state: {
     attempts: new Map(),
     attemptRooms: new Map(),
@@ -142,7 +64,6 @@ export const attemptsPart: ClassPart<Attempts> = {
       const fields = { ...(concepts && { concepts }), ...(device && { device }), ...(by && { by }) };
       return done(...noteLateness(state, command), { ...begun, ...fields });
     },
-    'signed-out': logAsEvent,
     'homework-restarted'(state, command) {
       if (assignmentIn(state, command.assignment) === null) return refuse('unknown-assignment');
       const people = command.people.filter((who) => hasBegun(state, command.assignment, who));
@@ -203,20 +124,12 @@ export const attemptsPart: ClassPart<Attempts> = {
       const sheet = state.worksheets.get(assignment)?.get(person);
       return sheet ? withSheet(state, { ...sheet, solved: [...sheet.solved, puzzle] }) : {};
     },
-    'signed-out'(state, event) {
-      const worksheets = mapped(state.worksheets, (sheets) =>
-        mapped(sheets, (sheet) => ((event.people?.includes(sheet.person) ?? true) ? { ...sheet, tokens: [] } : sheet)),
-      );
-      const attempts = mapped(state.attempts, (attempt, room) =>
-        event.people?.includes(attempt.person) ? { ...attempt, token: `revoked ${room}` } : attempt,
-      );
-      return { worksheets, attempts };
-    },
     'homework-restarted'(state, { assignment, people }) {
       const rooms = people.flatMap((person) => state.attemptRooms.get(assignment)?.get(person) ?? []);
       const others = <Value>(all: ReadonlyMap<number, ReadonlyMap<string, Value>>) =>
         mapped(all, (byPerson, number) => (number === assignment ? without(byPerson, people) : byPerson));
       return {
+        ...withoutEvidence(state, { assignment }, people),
         worksheets: others(state.worksheets),
         earlierWork: others(state.earlierWork),
         attemptRooms: others(state.attemptRooms),
@@ -231,20 +144,35 @@ export const attemptsPart: ClassPart<Attempts> = {
     },
   },
   follows: {
-    played: (state, { room, session }) => ({ attempts: withAttempt(state, room, { session }) }),
-    deleted: (state, { who }) => ({
-      worksheets: mapped(state.worksheets, (all) => without(all, who)),
-      attempts: without(state.attempts, attemptRoomsOf(state, who)),
-    }),
+    'signed-out'(state, event) {
+      const worksheets = mapped(state.worksheets, (sheets) =>
+        mapped(sheets, (sheet) => ((event.people?.includes(sheet.person) ?? true) ? { ...sheet, tokens: [] } : sheet)),
+      );
+      const attempts = mapped(state.attempts, (attempt, room) =>
+        event.people?.includes(attempt.person) ? { ...attempt, token: `revoked ${room}` } : attempt,
+      );
+      return { worksheets, attempts };
+    },
+    /** A game that is deleted by hand takes its attempt and result with it. */
+    erased({ played, attempts, members }, { session, due }) {
+      const room = played.find((game) => game.session === session)?.room;
+      if (due || room === undefined || attempts.get(room)?.session !== session) return {};
+      return { attempts: withoutEntry(attempts, room), members: withoutEntry(members, room) };
+    },
+    /** Games in meetings belong to everyone who played, so only those of attempts go. */
+    deleted(state, { who }) {
+      const rooms = attemptRoomsOf(state, who);
+      return {
+        worksheets: mapped(state.worksheets, (all) => without(all, who)),
+        attempts: without(state.attempts, rooms),
+        members: without(state.members, rooms),
+        played: state.played.filter(({ room }) => !rooms.includes(room)),
+      };
+    },
   },
 };
 
-function withAttempt({ attempts }: ClassState, room: string, change: Partial<Attempt>): ClassState['attempts'] {
-  const attempt = attempts.get(room);
-  return attempt === undefined ? attempts : withEntry(attempts, room, { ...attempt, ...change });
-}
-
-function withSheet({ worksheets, people }: ClassState, sheet: Worksheet): Partial<ClassState> {
+function withSheet({ worksheets, people }: HomeworkState, sheet: Worksheet): Partial<HomeworkState> {
   const { assignment, person } = sheet;
   return {
     worksheets: withEntry(worksheets, assignment, withEntry(worksheets.get(assignment), person, sheet)),

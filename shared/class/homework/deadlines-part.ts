@@ -1,45 +1,42 @@
-/** Takes the class's and its sections' deadlines through the gaps in the server's clock. Extensions are in the students' records. */
-import type { ClassPart } from '../base/part.ts';
-import { deadlineAfter, finalAt, movedBy, type ClockGap } from '../base/clock-gaps.ts';
+/**
+ * Sections' deadlines, work that came after a deadline, and what gaps in the server's clock do to deadlines. Extensions are in the
+ * students' records.
+ */
+import { deadlineAfter, movedBy, type ClockGap } from '../base/clock-gaps.ts';
 import type { Assignment } from './homework.ts';
 import type { Section } from '../base/sections.ts';
-import { withTerms } from './assignments-part.ts';
-import { withChangeCounted } from '../evidence/portfolio-part.ts';
+import { withTerms, assignmentIn, deadlinesAfter } from './assignments.ts';
+import { withChangeCounted } from '../evidence/portfolio.ts';
+import type { HomeworkPart, DeadlinesDeclaration } from './types.ts';
+import { isUnknownSection, withSectionRenamed } from '../people/sections.ts';
+import { refuse, done } from '../base/decision.ts';
+import { overdueAfter } from './overdue.ts';
+import type { Person } from '../base/people.ts';
+import type { Overdue } from '../evidence/tries.ts';
+import { withEntry, withoutEntry, mapped, without } from '../base/collections.ts';
 
-interface Deadlines {
-  state: {
-    /** The last gap that the deadlines allow for, after the earlier ones that a correction could still undo. */
-    readonly clockGaps?: readonly ClockGap[];
-  };
-  events:
-    | { readonly type: 'clock-jumped'; readonly gaps: readonly ClockGap[] }
-    /** Only release 0.11.0 wrote this. It moved a deadline once, and `lapsed` has those that passed in a second outage. */
-    | {
-        readonly type: 'deadlines-passed';
-        readonly assignment: number;
-        readonly moves: readonly { readonly from: number; readonly to: number }[];
-        readonly lapsed: readonly number[];
-      };
-}
-
-declare module '../base/class.ts' {
-  interface DeclaredParts {
-    deadlines: Deadlines;
-  }
-}
-
-export const deadlinesPart: ClassPart<Deadlines> = {
+export const deadlinesPart: HomeworkPart<DeadlinesDeclaration> = {
   state: {},
+  commands: {
+    'set-section-deadline'(state, { assignment, section, until, seen }, context) {
+      if (isUnknownSection(section, context)) return refuse('unknown-section');
+      const terms = assignmentIn(state, assignment);
+      if (terms === null) return refuse('unknown-assignment');
+      const current = terms.deadlines?.find((one) => one.section === section)?.until ?? null;
+      if (current === until) return done();
+      if (seen !== undefined && seen !== current) return refuse('changed-meanwhile');
+      return done({ type: 'section-deadline-set', assignment, section, until });
+    },
+  },
   events: {
-    'clock-jumped'({ assignments, clockGaps = [], marking }, { gaps }) {
-      const next = assignments.map((one) => (one.gone ? one : gaps.reduce(afterGap, one)));
-      return {
-        clockGaps: gaps.reduce(withGap, clockGaps),
-        ...(next.some((one, i) => one !== assignments[i]) && {
-          assignments: next,
-          marking: withChangeCounted(marking),
-        }),
-      };
+    'section-deadline-set'(state, event) {
+      const change = { deadlines: deadlinesAfter(state, event) };
+      return { ...withTerms(state, event.assignment, change), ...overdueAfter(state, event.assignment, change) };
+    },
+    'overdue-set'(state, { assignment, person, overdue }) {
+      const people = state.overdue?.get(assignment) ?? new Map<Person, Overdue>();
+      const changed = overdue ? withEntry(people, person, overdue) : withoutEntry(people, person);
+      return { overdue: withEntry(state.overdue, assignment, changed) };
     },
     'deadlines-passed'(state, event) {
       const { until = null, deadlines, lapsed = [], open } = state.assignments[event.assignment - 1] ?? {};
@@ -54,12 +51,30 @@ export const deadlinesPart: ClassPart<Deadlines> = {
       };
     },
   },
+  follows: {
+    'clock-jumped'({ assignments, marking }, { gaps }) {
+      const next = assignments.map((one) => (one.gone ? one : gaps.reduce(afterGap, one)));
+      const hasMoved = next.some((one, i) => one !== assignments[i]);
+      return hasMoved ? { assignments: next, marking: withChangeCounted(marking) } : {};
+    },
+    'section-renamed': ({ assignments }, event) => ({
+      assignments: assignments.map((one) => {
+        const { deadlines, moved } = one;
+        if (deadlines === undefined) return one;
+        return {
+          ...one,
+          deadlines: withSectionRenamed(deadlines, event),
+          ...(moved && { moved: withSectionRenamed(moved, event) }),
+        };
+      }),
+    }),
+    'assignment-set': (state, { assignment, open, until }) => overdueAfter(state, assignment, { open, until }),
+    'homework-restarted': ({ overdue }, { assignment, people }) => ({
+      overdue: overdue && mapped(overdue, (all, number) => (number === assignment ? without(all, people) : all)),
+    }),
+    deleted: ({ overdue }, { who }) => ({ overdue: overdue && mapped(overdue, (all) => without(all, who)) }),
+  },
 };
-
-function withGap(gaps: readonly ClockGap[], gap: ClockGap): readonly ClockGap[] {
-  const { wrong = gap, actual: { from, to } = gap } = gap.corrects ?? {};
-  return [...gaps.filter((one) => one.id < wrong.id && finalAt(one) > from), { id: gap.id, from, to }];
-}
 
 function afterGap(assignment: Assignment, gap: ClockGap): Assignment {
   const { until, deadlines, moved = [], lapsed, open } = assignment;

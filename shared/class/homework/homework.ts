@@ -14,15 +14,10 @@ import type { SolveCommand } from '../meetings/steps/puzzle-attempts.ts';
 import type { GeneratorField } from '../../learning/questions/question.ts';
 import type { TryStart } from '../evidence/tries.ts';
 
-/** The limit on a class's own lessons. Each is up to 12 KiB, and the class is held in memory. */
-export const MAX_LESSONS = 20;
-
 /** Each assignment keeps a lesson of up to 12 KiB, and the class is held in memory. Drafts count too. */
 export const MAX_ASSIGNMENTS = 40;
 /** Ten for each student of the largest class. A limit per name would let anybody use up another person's attempts. */
 export const MAX_ATTEMPTS = 4000;
-
-export const MAX_SET_QUESTIONS = 40;
 export const STREAK_LIMITS = { least: 2, most: 5 };
 
 /** Homework that is done on a worksheet. Anybody with the link may see this description of it. */

@@ -1,23 +1,28 @@
 /** An unknown device isn't told of its student's extensions. So it may work after the deadline, which counts only with one. */
 import { withEntry, withoutEntry } from '../base/collections.ts';
-import type { ClassEvent, ClassState } from '../base/class.ts';
 import { NO_WORK, scopeKey, workIn } from '../evidence/evidence.ts';
 import type { AssignmentTerms, Worksheet, WorkTerms } from './homework.ts';
 import type { Person } from '../base/people.ts';
 import type { Overdue } from '../evidence/tries.ts';
 import { assignmentIn, isAcceptingWork } from './assignments.ts';
+import type { HomeworkState, HomeworkEvent } from './types.ts';
 
 /** What a person had done in time. Undefined if all their work counts. */
-export function overdueOf(state: ClassState, assignment: number, person: Person, extension = 0): Overdue | undefined {
+export function overdueOf(
+  state: HomeworkState,
+  assignment: number,
+  person: Person,
+  extension = 0,
+): Overdue | undefined {
   const overdue = state.overdue?.get(assignment)?.get(person);
   return overdue && overdue.at >= extension ? overdue : undefined;
 }
 
 /** The events that must precede a person's work at this time. */
 export function noteLateness(
-  state: ClassState,
+  state: HomeworkState,
   { assignment, person, at, extension, section }: WorkTerms & { assignment: number; person: Person; at: number },
-): readonly ClassEvent[] {
+): readonly HomeworkEvent[] {
   const terms = assignmentIn(state, assignment);
   const event = { type: 'overdue-set', assignment, person } as const;
   if (terms === null || isAcceptingWork(terms, at, extension, section))
@@ -31,10 +36,10 @@ export function noteLateness(
 
 /** The work that is still late after this change to an assignment's terms. */
 export function overdueAfter(
-  state: ClassState,
+  state: HomeworkState,
   assignment: number,
   change: Partial<AssignmentTerms>,
-): Pick<ClassState, 'overdue'> {
+): Pick<HomeworkState, 'overdue'> {
   const terms = assignmentIn(state, assignment);
   const people = state.overdue?.get(assignment);
   if (terms === null || people === undefined) return {};
@@ -43,7 +48,12 @@ export function overdueAfter(
 }
 
 /** The state without this person's late work. Somebody who did nothing in time hasn't begun. */
-export function withoutLateWork(state: ClassState, assignment: number, person: Person, overdue: Overdue): ClassState {
+export function withoutLateWork(
+  state: HomeworkState,
+  assignment: number,
+  person: Person,
+  overdue: Overdue,
+): HomeworkState {
   const { answers, solved, activities } = overdue;
   const everyone = workIn(state.portfolio, { assignment });
   const sheets = state.worksheets.get(assignment) ?? new Map<Person, Worksheet>();

@@ -2,7 +2,7 @@
 import { solvesPuzzle, type PuzzleSources } from '../../learning/puzzles/puzzles.ts';
 import type { LessonResult } from '../../learning/lessons/result.ts';
 import { generatorField, type QuestionSources } from '../../learning/questions/question.ts';
-import { worksheetScore } from '../marks/scope-marks.ts';
+import { worksheetScore } from './worksheet-score.ts';
 import {
   contentsOf,
   ownTask,
@@ -14,13 +14,12 @@ import {
   type WorkTerms,
 } from './homework.ts';
 import type { QuizCommand } from '../base/questions.ts';
-import { done, eventsOf, type ClassDecision } from '../base/decision.ts';
-import type { ClassEvent, ClassState } from '../base/class.ts';
+import { done, eventsOf } from '../base/decision.ts';
+import type { HomeworkDecision, HomeworkState, HomeworkEvent } from './types.ts';
 import { workIn } from '../evidence/evidence.ts';
 import type { Student } from '../base/people.ts';
 import type { ClassProtocols } from '../base/protocol.ts';
-import { ownQuestionsIn } from '../marks/keys/answer-keys.ts';
-import { assignmentIn, hasSharedBlueprint, takesWork } from './assignments.ts';
+import { assignmentIn, hasSharedBlueprint, takesWork, assignmentScheme, ownQuestionsOf } from './assignments.ts';
 import { coveringBlueprint } from '../evidence/blueprint.ts';
 import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Mastery } from '../evidence/mastery.ts';
 import { answersTo, decideQuiz, posedIn, quizView, sealedQuiz, type Quiz, type QuizView } from '../evidence/quiz.ts';
@@ -34,11 +33,11 @@ export interface WorksheetView {
 /** `student`: the student of the class who is this person, if there is one. `now`: milliseconds since 1970. */
 export function decideWorksheet(
   protocols: ClassProtocols,
-  state: ClassState,
+  state: HomeworkState,
   { assignment: number, person }: Worksheet,
   command: CheckedCommand,
   { student, now, ...terms }: WorkTerms & { readonly student: Student | null; readonly now: number },
-): ClassDecision {
+): HomeworkDecision {
   const assignment = assignmentIn(state, number);
   const sheet = state.worksheets.get(number)?.get(person);
   if (assignment === null || !('task' in assignment) || !sheet) return { ok: false, code: 'unknown-assignment' };
@@ -50,12 +49,12 @@ export function decideWorksheet(
 
 function decideOnSheet(
   protocols: ClassProtocols,
-  state: ClassState,
+  state: HomeworkState,
   task: Task,
   sheet: Worksheet,
   command: CheckedCommand,
   { student, now }: { readonly student: Student | null; readonly now: number },
-): ClassDecision {
+): HomeworkDecision {
   // A shelved worksheet is finished, and its questions are no longer in the state.
   if (workIn(state.portfolio, { assignment: sheet.assignment }).get(sheet.person)?.shelved)
     return { ok: true, events: [] };
@@ -75,11 +74,11 @@ function decideOnSheet(
 /** Poses the next question of homework that goes on until it is mastered, unless the student has to wait. */
 function decidePose(
   protocols: QuestionSources,
-  state: ClassState,
+  state: HomeworkState,
   quiz: Quiz,
   mastery: Mastery,
   now: number,
-): ClassDecision {
+): HomeworkDecision {
   const posed = posedIn(state, quiz);
   const answers = answersTo(state, quiz);
   if (answers.length < posed.length || answers.length === quiz.size) return done();
@@ -94,10 +93,10 @@ function decidePose(
 /** A worksheet's lesson is passed by any attempt that reaches all its goals, even if it ends after the deadline. */
 export function passLesson(
   protocols: ClassProtocols,
-  state: ClassState,
+  state: HomeworkState,
   { assignment: number, person, lesson }: Attempt,
   { goals }: LessonResult,
-): readonly ClassEvent[] {
+): readonly HomeworkEvent[] {
   const assignment = assignmentIn(state, number);
   const sheet = state.worksheets.get(number)?.get(person);
   if (assignment === null || !('task' in assignment) || sheet === undefined) return [];
@@ -111,11 +110,11 @@ export function passLesson(
 /** What one more answer or solution earns. As with a lesson, starting and finishing each give half of the mark. */
 function participation(
   protocols: ClassProtocols,
-  state: ClassState,
+  state: HomeworkState,
   task: Task,
   sheet: Worksheet,
   mustGoOn = false,
-): readonly ClassEvent[] {
+): readonly HomeworkEvent[] {
   const { done: before, size } = worksheetScore(protocols, state, task, sheet);
   const isLast = before + 1 === size && !mustGoOn;
   if (before > 0 && !isLast) return [];
@@ -131,7 +130,7 @@ function decideSolve(
   task: Task,
   { assignment, person, solved }: Worksheet,
   command: Exclude<CheckedCommand, QuizCommand>,
-): ClassDecision {
+): HomeworkDecision {
   const id = command.type === 'solve' ? command.puzzle : command.item;
   if (!contentsOf(task).items.includes(id)) return { ok: false, code: 'not-offered' };
   const passes = command.type === 'solve' ? solvesPuzzle(protocols, id, command.moves) : command.passes;
@@ -141,7 +140,7 @@ function decideSolve(
 
 export function worksheetView(
   protocols: QuestionSources,
-  state: ClassState,
+  state: HomeworkState,
   task: Task,
   sheet: Worksheet,
   isSealed: boolean,
@@ -157,7 +156,7 @@ export function worksheetView(
 }
 
 function quizOf(
-  state: ClassState,
+  state: HomeworkState,
   task: Task,
   { assignment, person, concepts: own }: Worksheet,
   student: Student | null,
@@ -173,12 +172,14 @@ function quizOf(
     scope: { assignment },
     who: person,
     student,
+    sitting: state.meeting,
+    ...assignmentScheme(state, assignment),
     concepts,
     ...generatorField(generator),
     isIntroductory: () => introductory,
     size: mastery ? answers.length + questionsLeft(mastery) : count,
     ...(mastery && { mastery }),
-    own: ownQuestionsIn(state, { assignment }),
+    own: ownQuestionsOf(state, assignment),
     blueprint: hasSharedBlueprint(state, assignment)
       ? (protocols) => coveringBlueprint(protocols, concepts, count, assignment)
       : null,

@@ -1,16 +1,6 @@
 /** The activities behind a participation mark: those that a student took part in, and those that they missed. */
-import {
-  NO_WORK,
-  scopeKey,
-  withShelvedActivities,
-  workIn,
-  type Activity,
-  type ActivityDetail,
-  type ActivityMiss,
-  type Scope,
-  type Work,
-} from '../evidence/evidence.ts';
-import type { ClassState, EventOf } from '../base/class.ts';
+import { NO_WORK, scopeKey, withShelvedActivities, workIn, type Work } from '../evidence/evidence.ts';
+import type { Activity, ActivityDetail, ActivityMiss, Scope } from '../base/activities.ts';
 import { hasLegacyGrades } from '../meetings/rooms/games.ts';
 import { countingStatusOf, gamesCountingStatus, type CountingStatus } from '../meetings/participation/counting.ts';
 import { participationOf } from '../evidence/work-marks.ts';
@@ -20,6 +10,8 @@ import { countedAs, isGame, markedWork } from '../meetings/participation/turnout
 import { currentTraits } from '../meetings/agenda/step-traits.ts';
 import { ACTIVITY_RULES, countingAt, fullPortfolio } from '../meetings/steps/table.ts';
 import type { ActivityRules } from '../meetings/steps/step-rules.ts';
+import type { MarksState, MarksEvent } from './types.ts';
+import type { OfType } from '../base/part.ts';
 
 /** These fields are set only for an activity that the student missed in a meeting at which they were present. */
 interface Missed {
@@ -41,7 +33,7 @@ const NOT_BEGUN: readonly Entry[] = [
 /** A student's activities, in the order offered. The participation mark is the share of the unexcused ones that are done. */
 export function activitiesOf(
   protocols: Outlined,
-  state: ClassState,
+  state: MarksState,
   scope: Scope,
   who: string,
 ): readonly ActivityView[] {
@@ -63,7 +55,7 @@ export function activitiesOf(
 
 export type CountableActivity = CountingStatus & ActivityDetail;
 
-export function countableActivities(protocols: Outlined, state: ClassState, now: number): readonly CountableActivity[] {
+export function countableActivities(protocols: Outlined, state: MarksState, now: number): readonly CountableActivity[] {
   const current = countingAt(state, now);
   const statusOf = (activity: Activity): CountingStatus | null => {
     if (activity === 'game') return gamesCountingStatus(state);
@@ -83,9 +75,9 @@ function entriesOf({ activities }: Work = NO_WORK): readonly Entry[] {
 
 /** The event that gives or withdraws an excuse. Null unless the student missed that activity. `state` must include shelved work. */
 export function excuseFor(
-  state: ClassState,
-  excuse: Omit<EventOf<'excused'>, 'type' | 'mark'>,
-): EventOf<'excused'> | null {
+  state: MarksState,
+  excuse: Omit<OfType<MarksEvent, 'excused'>, 'type' | 'mark'>,
+): OfType<MarksEvent, 'excused'> | null {
   const { meeting, who, activity, on } = excuse;
   const activities = Object.fromEntries(markedIn(state, meeting, who));
   if (activities[activity] !== false) return null;
@@ -95,12 +87,12 @@ export function excuseFor(
 }
 
 /** Empty for a student who was absent. */
-function markedIn(state: ClassState, meeting: number, who: string): readonly Entry[] {
+function markedIn(state: MarksState, meeting: number, who: string): readonly Entry[] {
   return entriesOf(markedActivities(state, meeting, who));
 }
 
 /** A student's work in a sitting, with the activities that their mark counts, even if it is shelved. */
-export function markedActivities(state: ClassState, meeting: number, who: string): Work {
+export function markedActivities(state: MarksState, meeting: number, who: string): Work {
   const live = markedWork(state, { meeting }, who);
   const work = { ...live, ...withShelvedActivities(live, state.trails?.get(scopeKey({ meeting }))?.get(who)) };
   const final = state.term.ended[meeting - 1]?.marks;
@@ -113,7 +105,7 @@ export function markedActivities(state: ClassState, meeting: number, who: string
 }
 
 /** Each room has its own games, so an absent student has missed as much as the busiest classmate was offered. */
-function missedByAbsent({ portfolio, term, plan }: ClassState, meeting: number): readonly Entry[] {
+function missedByAbsent({ portfolio, term, plan }: MarksState, meeting: number): readonly Entry[] {
   const everyone = [...workIn(portfolio, { meeting }).values()];
   const counted = term.counted?.[meeting];
   // An activity that doesn't count is still listed for those who took part.

@@ -3,13 +3,13 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import { workIn } from '../evidence/evidence.ts';
 import type { RecordId } from '../base/people.ts';
 import type { Section } from '../base/sections.ts';
-import type { ClassState } from '../base/class.ts';
 import { activityPuzzleOf } from '../meetings/steps/puzzle-work.ts';
 import { sittingsOf } from '../meetings/sittings.ts';
 import { nameIn, recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
 import { sectionOf } from '../people/sections.ts';
 import { fullPortfolio } from '../meetings/steps/table.ts';
 import { joinedAfterMeeting } from './joining.ts';
+import type { MarksState } from './types.ts';
 
 export interface Attendee {
   readonly record: RecordId;
@@ -26,7 +26,7 @@ export interface Attendee {
 /** Every student who was in the class by then. `state` must include the meeting's shelved work. */
 export function attendanceAt(
   protocols: Outlined,
-  state: ClassState,
+  state: MarksState,
   names: { readonly register: Register; readonly of: (who: string) => string | null },
   meeting: number,
 ): readonly Attendee[] {

@@ -4,13 +4,14 @@ import type { RuleId } from '../../engine/game/verdict.ts';
 import { scoreOf, type BattleScore } from '../../engine/room/battle-set.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../base/collections.ts';
-import type { ClassState } from '../base/class.ts';
-import { workIn, type Activity, type Evidence } from '../evidence/evidence.ts';
+import { workIn, type Evidence } from '../evidence/evidence.ts';
+import type { Activity } from '../base/activities.ts';
 import { playActivity } from '../meetings/participation/turnout.ts';
 import { isOnlyPlay, traitsOf, type StepTraits } from '../meetings/agenda/step-traits.ts';
 import { recordsIn, type Register } from '../people/records/records.ts';
 import { classNeeds, type ClassNeed } from './standings/class-needs.ts';
 import { currentWeek, pastOf, standingsOfStudent, type WeekInView } from './standings/meeting-standings.ts';
+import type { MarksState } from './types.ts';
 
 type SharedNeeds = readonly { readonly concept: Concept; readonly students: number }[];
 
@@ -27,7 +28,7 @@ export interface BattlesResult {
  * Null unless the class is at a step of battles, or at the first discussion after one, by which it `isOver`. A class that
  * only plays has its last battles in the wrap-up too.
  */
-export function battlesStep({ plan }: ClassState): { at: number; activity: Activity; isOver: boolean } | null {
+export function battlesStep({ plan }: MarksState): { at: number; activity: Activity; isOver: boolean } | null {
   const traits = plan.steps.slice(0, plan.at + 1).map(traitsOf);
   const isEnding = traits.at(-1)?.isWrapUp === true && isOnlyPlay(plan.steps);
   const isOver = isEnding || traits.at(-1)?.votes === 'shortlist';
@@ -39,7 +40,7 @@ export function battlesStep({ plan }: ClassState): { at: number; activity: Activ
 }
 
 /** Null unless `battlesStep` finds battles that come in sets. */
-export function classScoreOf(state: ClassState): BattleScore | null {
+export function classScoreOf(state: MarksState): BattleScore | null {
   const step = battlesStep(state);
   if (step === null) return null;
   return state.scores?.get(step.activity) ?? ('sets' in (state.plan.steps[step.at] ?? {}) ? scoreOf([]) : null);
@@ -47,7 +48,7 @@ export function classScoreOf(state: ClassState): BattleScore | null {
 
 const NEEDS = memo<Omit<BattlesResult, 'score'>>();
 
-export function battlesResult(protocols: Outlined, state: ClassState, register: Register): BattlesResult | null {
+export function battlesResult(protocols: Outlined, state: MarksState, register: Register): BattlesResult | null {
   const { meeting, portfolio } = state;
   const step = battlesStep(state);
   if (step === null) return null;

@@ -3,9 +3,10 @@
  * export reads it through `cellOf`, so they cannot disagree.
  */
 import type { Lesson } from '../../learning/lessons/lesson.ts';
-import type { Scope } from '../evidence/evidence.ts';
+import type { Scope } from '../base/activities.ts';
 import type { Task } from '../homework/homework.ts';
-import type { ColumnId, MarkKind, MarkPair, UploadSettings } from '../evidence/mark-pair.ts';
+import type { MarkPair, UploadSettings } from '../evidence/mark-pair.ts';
+import type { ColumnId, MarkKind } from '../base/columns.ts';
 import type { Adjustment, UploadedPoints } from '../people/records/adjustments.ts';
 import { type DeviceView, type RecordView } from '../people/records/records.ts';
 import type { SectionDeadline } from '../base/sections.ts';
@@ -137,10 +138,6 @@ export interface Gradebook {
   readonly staleIn: number | null;
   /** Only for a device without proof: some marks are left out, so an average of the rest would mislead. */
   readonly partial?: true;
-}
-
-export function homeworkColumnId(assignment: number): ColumnId {
-  return `homework_${assignment}`;
 }
 
 export type GradeCellState =

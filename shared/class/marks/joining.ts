@@ -1,13 +1,13 @@
 /** What had ended before a student was first listed or seen. They aren't marked for it, unless they have done it. */
-import type { ClassState } from '../base/class.ts';
 import type { Assignment } from '../homework/homework.ts';
 import type { Joined } from '../base/people.ts';
 import type { Section } from '../base/sections.ts';
 import { currentTraits } from '../meetings/agenda/step-traits.ts';
 import { deadlineFor } from '../homework/assignments.ts';
 import { isGuest, sittingOf, sittingsOf } from '../meetings/sittings.ts';
+import type { MarksState } from './types.ts';
 
-export function joinedNow({ meeting, plan, assignments, marking }: ClassState, at: number): Joined {
+export function joinedNow({ meeting, plan, assignments, marking }: MarksState, at: number): Joined {
   const sittings = currentTraits(plan).isWrapUp ? meeting : meeting - 1;
   const uploads = marking.uploads?.length ?? 0;
   const closed = assignments.flatMap(({ open, gone, reopened = 0 }, i) =>
@@ -19,7 +19,7 @@ export function joinedNow({ meeting, plan, assignments, marking }: ClassState, a
 
 /** Whether every sitting of the meeting that this section could come to was over. */
 export function joinedAfterMeeting(
-  state: ClassState,
+  state: MarksState,
   joined: Joined | undefined,
   meeting: number,
   section: Section | null,

@@ -4,9 +4,15 @@ import { sittingsAttended } from '../meetings/sittings.ts';
 import { isOverridden, shownIdOf, type Device, type Enrolled } from '../people/devices/devices.ts';
 import { rosterOf } from '../people/records/records.ts';
 import type { Gradebook, GradebookColumn, GradebookRow } from './gradebook.ts';
+import type { MarksState } from './types.ts';
 
 /** `book` has only the row of `device.own`. The device may have given nothing but a name, so it gets no details from the roster. */
-export function ownTermOf(enrolled: Enrolled, book: Gradebook, device: Device, name: string | null): Gradebook {
+export function ownTermOf(
+  enrolled: Enrolled<MarksState>,
+  book: Gradebook,
+  device: Device,
+  name: string | null,
+): Gradebook {
   const { state } = enrolled;
   const { own, hasProof } = device;
   const [row] = book.rows;
@@ -51,7 +57,7 @@ export function ownTermOf(enrolled: Enrolled, book: Gradebook, device: Device, n
  * replaced the 0. With a roster, all that began before the device came is withheld, or a 0 or an override would show that a
  * name is listed.
  */
-function mayShowMissing({ state, register }: Enrolled, device: Device, column: GradebookColumn): boolean {
+function mayShowMissing({ state, register }: Enrolled<MarksState>, device: Device, column: GradebookColumn): boolean {
   const { own, record, hasProof } = device;
   if (hasProof) return true;
   if (own.isUnknown || own.pseudonyms.length < record.pseudonyms.length || isOverridden(device, column.id))

@@ -13,18 +13,18 @@ import {
   scopeKey,
   withShelvedActivities,
   workIn,
-  type Scope,
   type ShelvedTrails,
   type Work,
 } from '../evidence/evidence.ts';
+import type { Scope } from '../base/activities.ts';
 import { marksOf } from '../evidence/work-marks.ts';
 import { withEntry, withoutEntry } from '../base/collections.ts';
 import type { Quizzes } from '../base/questions.ts';
-import type { ClassState } from '../base/class.ts';
-import { worksheetScore } from './scope-marks.ts';
+import { worksheetScore } from '../homework/worksheet-score.ts';
 import { lastMeeting, sittingOf } from '../meetings/sittings.ts';
 import { trailsOf } from '../evidence/standing.ts';
 import { overdueOf } from '../homework/overdue.ts';
+import type { MarksState } from './types.ts';
 
 export interface ArchiveShelf {
   /** By student or person. */
@@ -34,7 +34,7 @@ export interface ArchiveShelf {
 
 export const EMPTY_SHELF: ArchiveShelf = { work: new Map(), quizzes: new Map() };
 
-export function scopesOf({ meeting, assignments }: Pick<ClassState, 'meeting' | 'assignments'>): readonly Scope[] {
+export function scopesOf({ meeting, assignments }: Pick<MarksState, 'meeting' | 'assignments'>): readonly Scope[] {
   return [
     ...Array.from({ length: meeting }, (_, i) => ({ meeting: i + 1 })),
     ...assignments.map((_, i) => ({ assignment: i + 1 })),
@@ -42,7 +42,7 @@ export function scopesOf({ meeting, assignments }: Pick<ClassState, 'meeting' | 
 }
 
 /** The scope's work that is ready to be shelved. The previous meeting's stays, because the current one and its homework read it. */
-export function workToArchive(protocols: Outlined, state: ClassState, scope: Scope): ArchiveShelf | null {
+export function workToArchive(protocols: Outlined, state: MarksState, scope: Scope): ArchiveShelf | null {
   if ('meeting' in scope && isRecent(state, scope.meeting)) return null;
   const isSettled = ([who, own]: readonly [string, Work]) =>
     'meeting' in scope || isFinal(protocols, state, scope, who, own);
@@ -56,12 +56,12 @@ export function workToArchive(protocols: Outlined, state: ClassState, scope: Sco
 }
 
 /** Whether a sitting is too recent to shelve. Once false, it must stay false, because a lost shelf is rebuilt by this rule. */
-function isRecent(state: ClassState, sitting: number): boolean {
+function isRecent(state: MarksState, sitting: number): boolean {
   return sitting === state.meeting || sittingOf(state, sitting).meeting >= lastMeeting(state) - 1;
 }
 
 /** Adds newly settled work to a shelf. Adding the same work again changes nothing. */
-export function addToShelf({ deleted }: ClassState, shelf: ArchiveShelf, settled: ArchiveShelf): ArchiveShelf {
+export function addToShelf({ deleted }: MarksState, shelf: ArchiveShelf, settled: ArchiveShelf): ArchiveShelf {
   const work = new Map(shelf.work);
   for (const [who, own] of settled.work) work.set(who, joined(work.get(who), own));
   return {
@@ -71,13 +71,13 @@ export function addToShelf({ deleted }: ClassState, shelf: ArchiveShelf, settled
 }
 
 /** Removes what is now on the shelf, which was written when the log had `length` lines. Work that has changed since stays. */
-export function withoutArchived(
+export function withoutArchived<State extends MarksState>(
   protocols: Outlined,
-  state: ClassState,
+  state: State,
   scope: Scope,
   settled: ArchiveShelf,
   length: number,
-): ClassState {
+): State {
   const work = new Map(workIn(state.portfolio, scope));
   const key = scopeKey(scope);
   const trails = new Map(state.trails?.get(key));
@@ -116,13 +116,13 @@ function partTaken(work: Work, earlier: ShelvedTrails | undefined): Omit<Shelved
 }
 
 /** The state with all the work on this scope, which then needs no trails. */
-export function withWork(state: ClassState, scope: Scope, work: ReadonlyMap<string, Work>): ClassState {
+export function withWork<State extends MarksState>(state: State, scope: Scope, work: ReadonlyMap<string, Work>): State {
   const key = scopeKey(scope);
   const trails = state.trails && withoutEntry(state.trails, key);
   return { ...state, portfolio: withEntry(state.portfolio, key, work), ...(trails && { trails }) };
 }
 
-export function withShelfRecalled(state: ClassState, scope: Scope, shelf: ArchiveShelf): ClassState {
+export function withShelfRecalled<State extends MarksState>(state: State, scope: Scope, shelf: ArchiveShelf): State {
   const own = workIn(state.portfolio, scope);
   const all = addToShelf(state, shelf, { work: own, quizzes: state.quizzes });
   // For homework, keep the order in which the state lists the people.
@@ -134,7 +134,7 @@ export function withShelfRecalled(state: ClassState, scope: Scope, shelf: Archiv
 /** Whether no more evidence can follow: a lesson counts only the first attempt, and a worksheet ends with its last question. */
 function isFinal(
   protocols: Outlined,
-  state: ClassState,
+  state: MarksState,
   scope: { readonly assignment: number },
   who: string,
   work: Work,
@@ -153,7 +153,7 @@ function isFinal(
 
 function summaryOf(
   protocols: Outlined,
-  state: ClassState,
+  state: MarksState,
   scope: { readonly assignment: number },
   who: string,
   work: Work,

@@ -1,7 +1,8 @@
 /** Fills the gradebook from the log and the register. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import { grouped, memo } from '../base/collections.ts';
-import { scopeKey, type Scope } from '../evidence/evidence.ts';
+import { scopeKey } from '../evidence/evidence.ts';
+import type { Scope } from '../base/activities.ts';
 import type { Assignment } from '../homework/homework.ts';
 import {
   uploadsIn,
@@ -12,32 +13,26 @@ import {
   type UploadHeading,
 } from '../evidence/mark-pair.ts';
 import type { RecordId } from '../base/people.ts';
-import type { ClassState } from '../base/class.ts';
 import { deadlineFor, isAssignedTo, isAcceptingWork, isAssignmentOpen } from '../homework/assignments.ts';
 import { hasLegacyGrades } from '../meetings/rooms/games.ts';
 import { hasFinalTicket, sittingOf } from '../meetings/sittings.ts';
 import { deletionRequests } from '../people/students.ts';
 import type { Adjustment } from '../people/records/adjustments.ts';
 import { recordsIn, recordViews, type NameOf, type Register, type StudentRecord } from '../people/records/records.ts';
-import {
-  homeworkColumnId,
-  type Gradebook,
-  type GradebookColumn,
-  type GradebookRow,
-  type HomeworkColumn,
-  type MeetingColumn,
-} from './gradebook.ts';
+import type { Gradebook, GradebookColumn, GradebookRow, HomeworkColumn, MeetingColumn } from './gradebook.ts';
+import { homeworkColumnId } from '../base/columns.ts';
 import { extensionOf, isAwaited, isSealed, sealingAssignment } from './homework-deadlines.ts';
 import type { MarkSum } from '../evidence/mark-sums.ts';
 import { marksInScope, studentMarksIn } from './scope-marks.ts';
 import { isTicketSealed } from './keys/sealed-tickets.ts';
 import { sectionOf, sectionsIn, withSection } from '../people/sections.ts';
 import { pointsOf } from './uploaded-marks.ts';
-import { hasSectionMet, heldSittings, missedSitting, type HeldSitting } from './sitting-marks.ts';
+import { hasSectionMet, heldSittings, missedSitting, type HeldSitting } from './meeting-column.ts';
 import { joinedAfterHomework, joinedAfterMeeting } from './joining.ts';
 import { conflictsOf, conflictView } from './whose-work/conflicts.ts';
 import { countedHomework, type CountedHomework } from './whose-work/homework-work.ts';
 import { countedVisit, type CountedVisit } from './whose-work/meeting-work.ts';
+import type { MarksState } from './types.ts';
 
 interface Column {
   readonly heading: GradebookColumn;
@@ -66,7 +61,7 @@ interface Names {
 /** With `own`, which is what a device may see, it has just that row, and leaves out the homework that the student wasn't given. */
 export function gradebookOf(
   protocols: Outlined,
-  state: ClassState,
+  state: MarksState,
   earlier: EarlierGrades,
   names: Names,
   now: number,
@@ -192,7 +187,7 @@ function sealed(column: Column): Column {
 }
 
 /** Keeps each mark of a sealed homework out of the instructor's averages and exports until its student's own deadline. */
-function heldUntilDue(state: ClassState, register: Register, now: number, column: Column): Column {
+function heldUntilDue(state: MarksState, register: Register, now: number, column: Column): Column {
   const { heading } = column;
   const assignment = heading.kind === 'homework' && sealingAssignment(state, heading.assignment);
   if (!assignment) return column;
@@ -204,7 +199,7 @@ function heldUntilDue(state: ClassState, register: Register, now: number, column
 
 /** A meeting in which nobody was marked has no column. */
 function meetingColumns(
-  state: ClassState,
+  state: MarksState,
   held: readonly HeldSitting[],
   register: Register,
   legacy: LegacyGrades,
@@ -272,7 +267,7 @@ function meetingColumns(
 
 function homeworkColumns(
   protocols: Outlined,
-  state: ClassState,
+  state: MarksState,
   register: Register,
   earlier: EarlierGrades,
   now: number,
@@ -332,7 +327,7 @@ const HOMEWORK = memo<SittingResult['marks']>();
 
 function homeworkMarks(
   protocols: Outlined,
-  state: ClassState,
+  state: MarksState,
   assignment: Assignment,
   number: number,
   workOf: (record: StudentRecord) => CountedHomework,
@@ -348,7 +343,7 @@ function homeworkMarks(
   };
 }
 
-function uploadedColumn({ marking }: ClassState, upload: UploadHeading): Column {
+function uploadedColumn({ marking }: MarksState, upload: UploadHeading): Column {
   const earlier = marking.uploads?.indexOf(upload) ?? 0;
   return {
     heading: { ...upload, kind: 'upload', uploaded: true },

@@ -5,23 +5,23 @@
  */
 import { digestOf } from '../meetings/agenda/concurrent-edits.ts';
 import { memo } from '../base/collections.ts';
-import type { ClassState } from '../base/class.ts';
 import { workIn } from '../evidence/evidence.ts';
 import type { Assignment } from '../homework/homework.ts';
-import { MARK_KINDS, uploadsIn, type ColumnId } from '../evidence/mark-pair.ts';
+import { uploadsIn } from '../evidence/mark-pair.ts';
+import { MARK_KINDS, homeworkColumnId, type ColumnId } from '../base/columns.ts';
 import { currentTraits } from '../meetings/agenda/step-traits.ts';
 import { isDamaged, recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
 import { sectionOf, sectionsIn } from '../people/sections.ts';
-import { homeworkColumnId } from './gradebook.ts';
 import { sealedMeetings } from './keys/sealed-tickets.ts';
 import { extensionOf } from './homework-deadlines.ts';
+import type { MarksState } from './types.ts';
 
 const CLASS_STAMPS = memo<string>();
 const OWN_STAMPS = memo<string>();
 
 /** `open`: the homework that the student can still do. The work on the rest is left unread in the class's snapshot. */
 export function termStamp(
-  state: ClassState,
+  state: MarksState,
   register: Register,
   record: StudentRecord,
   open: readonly number[],
@@ -37,7 +37,7 @@ export function termStamp(
   });
 }
 
-function classStamp(state: ClassState, register: Register): string {
+function classStamp(state: MarksState, register: Register): string {
   const { marking, meeting, term } = state;
   const records = recordsIn(register);
   const { ticket, isWrapUp } = currentTraits(state.plan);
@@ -59,7 +59,7 @@ function classStamp(state: ClassState, register: Register): string {
 }
 
 function homeworkInputs(
-  state: ClassState,
+  state: MarksState,
   records: readonly StudentRecord[],
   assignment: Assignment,
   number: number,
@@ -84,7 +84,7 @@ function hasEnteredMark(records: readonly StudentRecord[], column: ColumnId): bo
 }
 
 /** Grows with each answer, solution and marked game. */
-function amountOfWork(state: ClassState, assignment: number, { pseudonyms }: StudentRecord): number {
+function amountOfWork(state: MarksState, assignment: number, { pseudonyms }: StudentRecord): number {
   return pseudonyms.reduce((sum, who) => {
     const answers = workIn(state.portfolio, { assignment }).get(who)?.evidence.length ?? 0;
     return sum + answers + (state.worksheets.get(assignment)?.get(who)?.solved.length ?? 0);

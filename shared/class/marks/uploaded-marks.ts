@@ -2,7 +2,8 @@
  * Marks that were given elsewhere, such as the lab's. The log has their column's heading. Each mark is in its student's
  * record, so it follows a merge, returns when that is undone, and is deleted with the student.
  */
-import { HIGHEST_BONUS, type ColumnId, type UploadSettings } from '../evidence/mark-pair.ts';
+import { HIGHEST_BONUS, type UploadSettings } from '../evidence/mark-pair.ts';
+import type { ColumnId } from '../base/columns.ts';
 import type { RecordId } from '../base/people.ts';
 import type { Authorship } from '../people/team.ts';
 import type { UploadedPoints } from '../people/records/adjustments.ts';

@@ -1,21 +1,21 @@
 /** Extracts a class's material. Only the fields listed here are copied, and none holds personal data. */
 import { customLessonIn, findBuiltInLesson } from '../../learning/lessons/built-in.ts';
-import { homeworkColumnId } from '../marks/gradebook.ts';
+import { homeworkColumnId, type ColumnId } from '../base/columns.ts';
 import type { Assignment, HomeworkDraft } from '../homework/homework.ts';
-import { uploadsIn, type ColumnId } from '../evidence/mark-pair.ts';
+import { uploadsIn } from '../evidence/mark-pair.ts';
 import type { Material } from './material.ts';
 import type { MeetingAgenda, MeetingSummary } from '../meetings/meeting.ts';
 import type { KeyedOwn, OwnQuestion } from '../base/questions.ts';
-import type { ClassState } from '../base/class.ts';
 import { withoutId } from './agenda-file.ts';
 import type { ClassProtocols } from '../base/protocol.ts';
 import { positionIn } from '../meetings/meeting-list.ts';
 import { withoutDebriefs } from '../meetings/agenda/agenda.ts';
+import type { MarksState } from '../marks/types.ts';
 
 /** `meetings`: the past ones, the current one and those to come. One that had no date gets the day on which it was held. */
 export function materialOf(
   protocols: ClassProtocols,
-  state: ClassState,
+  state: MarksState,
   meetings: readonly (MeetingSummary & MeetingAgenda)[],
 ): Material {
   const { name, term, marking, drafts = [] } = state;
@@ -59,7 +59,7 @@ export function materialOf(
 }
 
 /** Null for a lesson that has been deleted or retired, and whose copy can't be played any more. */
-function asWritten(protocols: ClassProtocols, { lessons }: ClassState, assignment: Assignment) {
+function asWritten(protocols: ClassProtocols, { lessons }: MarksState, assignment: Assignment) {
   if ('task' in assignment) {
     const { task, questions = [] } = assignment;
     return {

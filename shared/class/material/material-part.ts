@@ -1,10 +1,9 @@
 /** Adds material to a class through the commands that an instructor would send, so the same rules and limits apply. */
-import type { ClassPart } from '../base/part.ts';
-import type { ClassCommand, ClassEvent, ClassState, CommandOf } from '../base/class.ts';
-import { done, refuse, type ClassDecision } from '../base/decision.ts';
+import { done, refuse } from '../base/decision.ts';
+import type { MarksDecision, MarksEvent, MarksState } from '../marks/types.ts';
 import { sealedDraft } from '../homework/homework.ts';
-import { uploadColumnId } from '../evidence/mark-pair.ts';
-import type { Material, GradingSettings } from './material.ts';
+import { uploadColumnId } from '../base/columns.ts';
+import type { GradingSettings } from './material.ts';
 import type { MeetingKey } from '../meetings/meeting.ts';
 import {
   FALLBACK_STEPS,
@@ -15,34 +14,19 @@ import {
 } from '../meetings/agenda/agenda.ts';
 import { digestOf, digestOfTopics } from '../meetings/agenda/concurrent-edits.ts';
 import { withoutId } from './agenda-file.ts';
-import { meetingProtocol, type ClassProtocols } from '../base/protocol.ts';
+import type { ClassProtocols } from '../base/protocol.ts';
+import { meetingProtocol } from '../meetings/sittings.ts';
 import { hasSittingBegun } from '../meetings/rooms/games.ts';
 import { meetingSummaries, withKnownDay } from '../meetings/meeting-list.ts';
-import { decideUpload } from '../evidence/portfolio-part.ts';
+import { decideUpload } from '../marks/gradebook-part.ts';
+import type { MaterialPart, MaterialDeclaration, PreparingCommand, MaterialCommand } from './types.ts';
 
-interface AddedMaterial {
-  /** Adds all of it or nothing. With `first`, its first meeting takes the place of the untouched one of a new class. */
-  commands: {
-    readonly type: 'add-material';
-    readonly material: Material;
-    readonly first?: boolean;
-    /** The digest of the meetings' topics as the sender saw them. A colleague may have added the same material since. */
-    readonly seen?: string;
-  };
-}
-
-declare module '../base/class.ts' {
-  interface DeclaredParts {
-    material: AddedMaterial;
-  }
-}
-
-export const materialPart: ClassPart<AddedMaterial> = {
+export const materialPart: MaterialPart<MaterialDeclaration> = {
   commands: {
     'add-material'(state, command, { protocols, decide, after }) {
       if (command.seen !== undefined && command.seen !== digestOfTopics(meetingSummaries(state)))
         return refuse('changed-meanwhile');
-      const events: ClassEvent[] = [];
+      const events: MarksEvent[] = [];
       let now = state;
       for (const change of changesFor(protocols, state, command)) {
         const decision = typeof change === 'function' ? change(now) : decide(now, change);
@@ -55,12 +39,12 @@ export const materialPart: ClassPart<AddedMaterial> = {
   },
 };
 
-type Change = ClassCommand | ((state: ClassState) => ClassDecision);
+type Change = PreparingCommand | ((state: MarksState) => MarksDecision);
 
 function* changesFor(
   protocols: ClassProtocols,
-  state: ClassState,
-  { material, first }: CommandOf<'add-material'>,
+  state: MarksState,
+  { material, first }: MaterialCommand,
 ): Generator<Change> {
   const { name, start, meetings, weights } = material;
   if (name !== undefined) yield { type: 'name-class', name };
@@ -102,7 +86,7 @@ function* weighing({ gradeBy, leftOutMeetings, columns }: GradingSettings, earli
 }
 
 /** Whether the class has only its first meeting, which nobody has begun, named or edited. */
-function isUntouched(protocols: ClassProtocols, state: ClassState): boolean {
+function isUntouched(protocols: ClassProtocols, state: MarksState): boolean {
   const [only, another] = meetingSummaries(state);
   if (state.meeting > 1 || another !== undefined || only?.topic !== null || hasSittingBegun(state)) return false;
   // Earlier releases prepared the same agendas without `sets`.

@@ -1,7 +1,8 @@
 /** What instructors prepare for a class, as opposed to what happens in it. It is what is saved, loaded and copied (ADR 49). */
 import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { HomeworkDraft } from '../homework/homework.ts';
-import type { MarkKind, UploadSettings } from '../evidence/mark-pair.ts';
+import type { UploadSettings } from '../evidence/mark-pair.ts';
+import type { MarkKind } from '../base/columns.ts';
 import type { MeetingDate, MeetingAgenda } from '../meetings/meeting.ts';
 
 export interface GradingSettings {

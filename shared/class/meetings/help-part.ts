@@ -1,33 +1,10 @@
 /** Who has asked for the instructor in this sitting, and whom the teaching team has dealt with. Neither affects a mark. */
 import { withEntry, without, withoutEntry } from '../base/collections.ts';
-import type { DealtWith, GamePoint } from './open-mistake.ts';
-import type { ClassPart } from '../base/part.ts';
 import { done, refuse } from '../base/decision.ts';
 import { workIn } from '../evidence/evidence.ts';
-import type { Student } from '../base/people.ts';
+import type { MeetingsPart, HelpDeclaration } from './types.ts';
 
-interface Help {
-  state: {
-    /** When each hand was raised, in milliseconds since 1970. */
-    readonly hands: ReadonlyMap<Student, number>;
-    readonly dealtWith: ReadonlyMap<Student, DealtWith>;
-  };
-  /** `game`: how far the student's running game had got. */
-  commands: { readonly type: 'deal-with'; readonly student: Student; readonly game?: GamePoint };
-  studentCommands: { readonly type: 'raise-hand'; readonly on: boolean };
-  events:
-    | { readonly type: 'hand-raised'; readonly student: Student; readonly at: number }
-    | { readonly type: 'hand-lowered'; readonly student: Student }
-    | (DealtWith & { readonly type: 'dealt-with'; readonly student: Student });
-}
-
-declare module '../base/class.ts' {
-  interface DeclaredParts {
-    help: Help;
-  }
-}
-
-export const helpPart: ClassPart<Help> = {
+export const helpPart: MeetingsPart<HelpDeclaration> = {
   state: { hands: new Map(), dealtWith: new Map() },
   commands: {
     'deal-with'({ students, portfolio, meeting }, { student, game }) {

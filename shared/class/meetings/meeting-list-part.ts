@@ -2,9 +2,16 @@
 import { selectableProtocols, type Outlined } from '../../engine/game/outline.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
 import { grouped, withEntry, withItem } from '../base/collections.ts';
-import type { ClassPart } from '../base/part.ts';
-import type { ClassEvent, ClassState, CommandOf } from '../base/class.ts';
-import { done, refuse, type ClassDecision } from '../base/decision.ts';
+import type { OfType } from '../base/part.ts';
+import { done, refuse } from '../base/decision.ts';
+import type {
+  MeetingsDecision,
+  MeetingsPart,
+  MeetingListDeclaration,
+  MeetingsState,
+  MeetingsCommand,
+  MeetingsEvent,
+} from './types.ts';
 import {
   MAX_DATES,
   MAX_MEETINGS,
@@ -12,63 +19,17 @@ import {
   type MeetingKey,
   type MeetingAgenda,
   type MeetingSummary,
-  type PreparedMeeting,
   type Schedule,
 } from './meeting.ts';
-import { withIds, type Agenda, type MeetingStep, type StoredStep } from './agenda/agenda.ts';
+import { withIds, type StoredStep } from './agenda/agenda.ts';
 import { digestOf } from './agenda/concurrent-edits.ts';
 import { findMeeting, meetingsIn, meetingSummaries, positionIn, withKnownDay } from './meeting-list.ts';
 import { sittingOf } from './sittings.ts';
 import { firstStepRefusal } from './steps/table.ts';
+import { withChangeCounted } from '../evidence/portfolio.ts';
+import { withSectionRenamed } from '../people/sections.ts';
 
-interface MeetingList {
-  state: {
-    readonly name?: string | undefined;
-    /** The latest agenda of each meeting that the class has left. For the current meeting, `plan` applies instead. */
-    readonly plans?: ReadonlyMap<number, Agenda['steps']>;
-    /** The agenda with which each sitting ended, by its number. No later edit changes it. */
-    readonly taught?: ReadonlyMap<number, Agenda['steps']>;
-    /** By number, each meeting's topic and the id under which it was prepared. */
-    readonly labels?: ReadonlyMap<number, { readonly id?: string; readonly topic: string | null }>;
-    /** The meetings that the class has yet to reach, in order. */
-    readonly upcoming?: readonly PreparedMeeting[];
-    readonly schedule?: Schedule;
-    /** Increases with every edit of `plans` or `upcoming`, so that a page can tell when to fetch an agenda again. */
-    readonly planEdits?: number;
-  };
-  /** `seen` and `replaces` are what the sender saw. The command is refused if a colleague has changed that since. */
-  commands:
-    | { readonly type: 'name-class'; readonly name: string | null; readonly seen?: string | null }
-    | {
-        readonly type: 'set-topic';
-        readonly meeting: MeetingKey;
-        readonly topic: string | null;
-        readonly seen?: string | null;
-      }
-    | { readonly type: 'set-dates'; readonly dates: readonly DateChange[] }
-    | (PreparedMeeting & { readonly type: 'add-meeting' })
-    /** Null moves it to the end. */
-    | { readonly type: 'move-meeting'; readonly meeting: string; readonly before: string | null }
-    | { readonly type: 'remove-meeting'; readonly meeting: string; readonly replaces?: string };
-  /** An event names a meeting by its number if it has one. */
-  events:
-    | { readonly type: 'class-named'; readonly name: string | null }
-    | { readonly type: 'topic-set'; readonly meeting: MeetingKey; readonly topic: string | null }
-    | { readonly type: 'dates-set'; readonly dates: readonly DateChange[] }
-    /** Replaces the prepared meeting with this id, or else goes at the end. */
-    | (PreparedMeeting & { readonly type: 'meeting-prepared' })
-    | { readonly type: 'meeting-revised'; readonly meeting: number; readonly steps: readonly MeetingStep[] }
-    | { readonly type: 'meeting-moved'; readonly meeting: string; readonly before: string | null }
-    | { readonly type: 'meeting-removed'; readonly meeting: string };
-}
-
-declare module '../base/class.ts' {
-  interface DeclaredParts {
-    meetingList: MeetingList;
-  }
-}
-
-export const meetingListPart: ClassPart<MeetingList> = {
+export const meetingListPart: MeetingsPart<MeetingListDeclaration> = {
   state: {},
   commands: {
     'name-class': (state, { name, seen }) => rename(state.name ?? null, name, seen, { type: 'class-named', name }),
@@ -109,10 +70,14 @@ export const meetingListPart: ClassPart<MeetingList> = {
   },
   events: {
     'class-named': (_, { name }) => ({ name: name ?? undefined }),
-    'topic-set': ({ upcoming = [], labels }, { meeting, topic }) =>
+    // The gradebook shows a numbered meeting's topic, so pages must fetch it again.
+    'topic-set': ({ upcoming = [], labels, marking }, { meeting, topic }) =>
       typeof meeting === 'string'
         ? { upcoming: upcoming.map((one) => (one.id === meeting ? { ...one, topic } : one)) }
-        : { labels: withEntry(labels, meeting, { ...labels?.get(meeting), topic }) },
+        : {
+            labels: withEntry(labels, meeting, { ...labels?.get(meeting), topic }),
+            marking: withChangeCounted(marking),
+          },
     'dates-set': (state, { dates }) => ({ schedule: rescheduled(meetingSummaries(state), dates) }),
     'meeting-prepared': ({ upcoming = [], planEdits = 0 }, { id, topic, protocol, steps }) => ({
       planEdits: planEdits + 1,
@@ -138,6 +103,8 @@ export const meetingListPart: ClassPart<MeetingList> = {
     },
   },
   follows: {
+    'section-renamed': ({ schedule }, event) =>
+      schedule ? { schedule: schedule.map((dates) => withSectionRenamed(dates, event)) } : {},
     /** The class keeps the meeting's agenda, and a prepared meeting gets its number. */
     'meeting-ended'(state, event) {
       const { upcoming = [], labels } = state;
@@ -158,10 +125,10 @@ export const meetingListPart: ClassPart<MeetingList> = {
 /** Sets the agenda of a meeting other than the current one. A past one may still be held by another section, or be copied. */
 export function reviseMeeting(
   protocols: Outlined,
-  state: ClassState,
+  state: MeetingsState,
   key: MeetingKey,
-  command: CommandOf<'set-steps'>,
-): ClassDecision {
+  command: OfType<MeetingsCommand, 'set-steps'>,
+): MeetingsDecision {
   const found = findMeeting(meetingsIn(state), key);
   if (found === undefined) return refuse('unknown-meeting');
   if (isStale(command, found.steps)) return refuse('unknown-step');
@@ -172,7 +139,10 @@ export function reviseMeeting(
   return ifFitting(protocols, plan, { type: 'meeting-revised', meeting: found.number, steps });
 }
 
-export function isStale({ replaces }: Pick<CommandOf<'set-steps'>, 'replaces'>, steps: readonly StoredStep[]): boolean {
+export function isStale(
+  { replaces }: Pick<OfType<MeetingsCommand, 'set-steps'>, 'replaces'>,
+  steps: readonly StoredStep[],
+): boolean {
   return replaces !== undefined && replaces !== digestOf(withIds(steps));
 }
 
@@ -180,13 +150,13 @@ function rename(
   current: string | null,
   wanted: string | null,
   seen: string | null | undefined,
-  event: ClassEvent,
-): ClassDecision {
+  event: MeetingsEvent,
+): MeetingsDecision {
   if (wanted === current) return done();
   return seen === undefined || seen === current ? done(event) : refuse('changed-meanwhile');
 }
 
-function ifFitting(protocols: Outlined, plan: MeetingAgenda, event: ClassEvent): ClassDecision {
+function ifFitting(protocols: Outlined, plan: MeetingAgenda, event: MeetingsEvent): MeetingsDecision {
   const protocol = findProtocol(selectableProtocols(protocols), plan);
   const fault = protocol === undefined ? 'not-offered' : firstStepRefusal(protocol.outline, plan.steps);
   return fault ? refuse(fault) : done(event);

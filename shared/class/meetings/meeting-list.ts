@@ -3,11 +3,11 @@ import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import { grouped } from '../base/collections.ts';
 import type { DateChange, MeetingDate, MeetingKey, MeetingAgenda, MeetingSummary } from './meeting.ts';
 import type { StoredStep } from './agenda/agenda.ts';
-import type { ClassState } from '../base/class.ts';
 import { sittingOf, sittingsIn } from './sittings.ts';
+import type { MeetingsState } from './types.ts';
 
 /** All meetings in teaching order. It reads no past agenda, so a snapshot's agendas stay unparsed. */
-export function meetingSummaries(state: ClassState): readonly MeetingSummary[] {
+export function meetingSummaries(state: MeetingsState): readonly MeetingSummary[] {
   const { term, settings, labels, upcoming = [], schedule } = state;
   const sittings = sittingsIn(state).map(({ meeting }, i) => ({
     meeting,
@@ -27,11 +27,11 @@ export function meetingSummaries(state: ClassState): readonly MeetingSummary[] {
 
 export type ListedMeeting = MeetingSummary & MeetingAgenda<StoredStep>;
 
-export function meetingsIn(state: ClassState): readonly ListedMeeting[] {
+export function meetingsIn(state: MeetingsState): readonly ListedMeeting[] {
   return meetingSummaries(state).map((one) => ({ ...one, steps: stepsOf(state, one) ?? [] }));
 }
 
-function stepsOf(state: ClassState, { key, number }: MeetingSummary): readonly StoredStep[] | undefined {
+function stepsOf(state: MeetingsState, { key, number }: MeetingSummary): readonly StoredStep[] | undefined {
   if (number === null) return state.upcoming?.find(({ id }) => id === key)?.steps;
   return number === sittingOf(state).meeting ? state.plan.steps : state.plans?.get(number);
 }
@@ -46,14 +46,14 @@ export function positionIn(meetings: readonly MeetingSummary[], wanted: MeetingK
 }
 
 /** Whether the class has had no meeting on this protocol before this one. Null stands for the latest that has begun. */
-export function isFirstMeetingOn(state: ClassState, protocol: string, meeting: MeetingKey | null): boolean {
+export function isFirstMeetingOn(state: MeetingsState, protocol: string, meeting: MeetingKey | null): boolean {
   const meetings = meetingSummaries(state);
   const position = positionIn(meetings, meeting) || meetings.findLastIndex(({ began }) => began !== null) + 1;
   const earlier = meetings.slice(0, Math.max(0, position - 1));
   return earlier.every((one) => one.protocol !== protocol || one.began === null);
 }
 
-export function isCurrentMeeting(state: ClassState, key: MeetingKey | undefined): boolean {
+export function isCurrentMeeting(state: MeetingsState, key: MeetingKey | undefined): boolean {
   const { meeting } = sittingOf(state);
   return key === undefined || key === meeting || key === state.labels?.get(meeting)?.id;
 }

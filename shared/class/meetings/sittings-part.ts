@@ -1,79 +1,31 @@
 /** The term's sittings. When one ends, the next is another meeting, or the same one for another section. */
 import { protocolField, protocolIn } from '../../engine/game/protocol-id.ts';
 import { defaultSettings } from '../../engine/room/settings.ts';
-import { currentMarks } from '../marks/scope-marks.ts';
-import type { ClassPart, Deciding } from '../base/part.ts';
-import type { ClassEvent, ClassState } from '../base/class.ts';
-import { done, refuse } from '../base/decision.ts';
-import { NO_TERM, type SittingResult, type Term } from '../evidence/mark-pair.ts';
-import type { Student } from '../base/people.ts';
-import { withIds, type MeetingStep, type StoredStep } from './agenda/agenda.ts';
+import { currentMarks } from './sitting-marks.ts';
+import type { OfType } from '../base/part.ts';
+import type {
+  MeetingsContext,
+  MeetingsPart,
+  SittingsDeclaration,
+  MeetingsState,
+  MeetingsCommand,
+  MeetingsDecision,
+  MeetingsEvent,
+} from './types.ts';
+import { done, refuse, type DecisionContext } from '../base/decision.ts';
+import { NO_TERM } from '../evidence/mark-pair.ts';
+import type { StoredStep } from './agenda/agenda.ts';
 import type { Section, Sitting } from '../base/sections.ts';
 import { hasSittingBegun } from './rooms/games.ts';
-import { findMeeting, isCurrentMeeting, meetingsIn, meetingSummaries } from './meeting-list.ts';
-import { withShownAgendas } from './agenda/shown-agenda.ts';
-import { lastMeeting, sittingOf, sittingsIn } from './sittings.ts';
-import { swapHomework } from '../homework/assignments-part.ts';
-import { adoptTickets } from '../evidence/portfolio-part.ts';
-import { isStale } from './meeting-list-part.ts';
-import { leaveStep, setSteps, suggestedAgenda } from './agenda/agenda-part.ts';
-import { withProtocol } from './rooms/rooms-part.ts';
-import { confirmWholeClass, isUnknownSection } from '../people/sections-part.ts';
-import { withoutRounds } from './agenda/agenda-upgrade.ts';
+import { findMeeting, meetingsIn } from './meeting-list.ts';
+import { lastMeeting, sittingOf, sittingsIn, isGuest } from './sittings.ts';
+import { adoptTickets } from './participation/marking-rules.ts';
+import { leaveStep } from './agenda/agenda-part.ts';
+import { suggestedAgenda, withoutRounds } from './agenda/suggested-agenda.ts';
+import { isUnknownSection, NO_SECTIONS } from '../people/sections.ts';
+import { withAbsent } from '../people/students.ts';
 
-interface Sittings {
-  state: {
-    /** The current sitting, counted from 1. `sittingOf` says which meeting it holds. */
-    readonly meeting: number;
-    /** Every sitting up to the current one. Missing while each meeting has been held once, for the whole class. */
-    readonly sittings?: readonly Sitting[];
-    readonly term: Term;
-  };
-  commands:
-    /** Ends meeting `from` and begins the next. Does nothing if that meeting has already ended. */
-    | {
-        readonly type: 'next-meeting';
-        readonly from: number;
-        /** Nobody is invited to the next one until `hold-meeting` or its first step starts it. */
-        readonly recess?: true;
-      }
-    /** Ends sitting `from`, if it has begun, and prepares a sitting of `meeting`. Without `section`, its section is undecided. */
-    | {
-        readonly type: 'hold-meeting';
-        readonly from: number;
-        readonly meeting: number;
-        readonly section?: Section | null;
-        /** The sender saw no step taken in sitting `from`, and so doesn't mean to end one that has begun since. */
-        readonly unbegun?: true;
-        /** As in `next-meeting`. */
-        readonly recess?: true;
-      }
-    /**
-     * Swaps a prepared meeting's agenda, protocol, topic and homework with the current one's. `replaces`: the current
-     * plan's digest.
-     */
-    | { readonly type: 'swap-meeting'; readonly meeting: string; readonly current: number; readonly replaces?: string };
-  /** The next meeting begins with nobody present, and with `steps` as its agenda. */
-  events: {
-    readonly type: 'meeting-ended';
-    readonly meeting: number;
-    readonly marks: SittingResult['marks'];
-    readonly unmarked?: readonly Student[];
-    readonly steps: readonly StoredStep[];
-    /** Missing in a class that holds each meeting once. */
-    readonly next?: Sitting;
-    /** The id of the prepared meeting that becomes the next one. */
-    readonly prepared?: string;
-  };
-}
-
-declare module '../base/class.ts' {
-  interface DeclaredParts {
-    term: Sittings;
-  }
-}
-
-export const termPart: ClassPart<Sittings> = {
+export const sittingsPart: MeetingsPart<SittingsDeclaration> = {
   state: { meeting: 1, term: NO_TERM },
   commands: {
     'next-meeting'(state, { from, recess }, context) {
@@ -97,42 +49,27 @@ export const termPart: ClassPart<Sittings> = {
           ...(command.section === undefined ? [] : confirmWholeClass(section, context)),
           ...beginRecess(command.recess),
         );
-      const labelled = context.decide(state, { type: 'label-sitting', sitting: from, section });
+      const labelled = labelSitting(state, { type: 'label-sitting', sitting: from, section }, context);
       return labelled.ok && state.plan.recess ? done(...labelled.events, { type: 'recess-set', on: false }) : labelled;
     },
-    'swap-meeting'(stored, command, context) {
-      const state = withShownAgendas(stored);
-      const { plan, upcoming } = state;
-      const prepared = upcoming?.find(({ id }) => id === command.meeting);
-      const current = findMeeting(meetingSummaries(state), command.current);
-      if (!prepared || !current || !isCurrentMeeting(state, current.key) || isStale(command, plan.steps))
-        return refuse('changed-meanwhile');
-      if (current.began !== null || hasSittingBegun(state)) return refuse('meeting-begun');
-      // Clear the old steps first. The agendas may share step ids, and the class would otherwise jump into the middle of the new one.
-      const emptied = { ...state, plan: { ...plan, steps: [] } };
-      const planned = setSteps(emptied, prepared.steps, context);
-      const taken = withProtocol(state, prepared, planned, context);
-      if (!taken.ok) return taken;
-      const { topic, protocol } = current;
-      return done(
-        ...taken.events,
-        { type: 'topic-set', meeting: command.current, topic: prepared.topic },
-        {
-          type: 'meeting-prepared',
-          id: prepared.id,
-          topic,
-          protocol,
-          steps: withIds(plan.steps) as readonly MeetingStep[],
-        },
-        ...swapHomework(state, current.key, prepared.id),
-      );
-    },
+    'label-sitting': labelSitting,
   },
   events: {
+    'sitting-labelled'(state, { section, confirmed }) {
+      const sittings = sittingsIn(state).with(-1, { ...sittingOf(state), section });
+      return {
+        ...(section !== sittingOf(state).section && { sittings }),
+        ...(confirmed && { confirmedSitting: state.meeting }),
+      };
+    },
+    'sitting-corrected': (state, { sitting, section }) => ({
+      sittings: sittingsIn(state).with(sitting - 1, { ...sittingOf(state, sitting), section }),
+    }),
     'meeting-ended'(state, { meeting, next, marks, unmarked }) {
       const { term, settings } = state;
       const ended = { ...protocolField(settings.room), began: term.began, marks, ...(unmarked && { unmarked }) };
       return {
+        ...withAbsent(state, [...state.students.keys()]),
         meeting: meeting + 1,
         ...(next && { sittings: [...sittingsIn(state), next] }),
         term: { ...term, ended: [...term.ended, ended], began: null },
@@ -140,6 +77,11 @@ export const termPart: ClassPart<Sittings> = {
     },
   },
   follows: {
+    // A removed section's sittings keep its name, or they would count as the whole class's.
+    'section-renamed': ({ sittings }, { section, to }) =>
+      sittings
+        ? { sittings: sittings.map((one) => (one.section === section ? { ...one, section: to ?? section } : one)) }
+        : {},
     stepped: ({ term }, { afresh, at }) => ({ term: { ...term, began: afresh ? null : (term.began ?? at) } }),
     deleted({ term }, { who }) {
       const others = <Value>(all: Readonly<Record<string, Value>>) =>
@@ -154,18 +96,51 @@ export const termPart: ClassPart<Sittings> = {
   },
 };
 
-const beginRecess = (on = false): readonly ClassEvent[] => (on ? [{ type: 'recess-set', on }] : []);
+function labelSitting(
+  state: MeetingsState,
+  command: OfType<MeetingsCommand, 'label-sitting'>,
+  context: DecisionContext,
+): MeetingsDecision {
+  if (isUnknownSection(command.section, context)) return refuse('unknown-section');
+  const { find } = context.sections ?? NO_SECTIONS;
+  if (command.ended && command.sitting < state.meeting) {
+    const { sitting, section } = command;
+    return section === sittingOf(state, sitting).section
+      ? done()
+      : done({ type: 'sitting-corrected', sitting, section });
+  }
+  if (command.sitting !== state.meeting) return refuse('changed-meanwhile');
+  const confirmed = confirmWholeClass(command.section, context);
+  if (confirmed.length > 0 && state.confirmedSitting !== state.meeting) return done(...confirmed);
+  if (command.section === sittingOf(state).section) return done();
+  const labelled = { type: 'sitting-labelled', section: command.section } as const;
+  // Students of other sections may have had the class open at home. They are asked whether they are sitting in.
+  const students = [...state.students].flatMap(([student, { place }]) =>
+    state.plan.since === null && place === null && isGuest(command, find(student)?.section ?? null) ? student : [],
+  );
+  return students.length === 0 ? done(labelled) : done(labelled, { type: 'went-home', students });
+}
+
+/** Records that the whole class was chosen, if there were sections to choose from. */
+function confirmWholeClass(
+  section: Section | null,
+  { sections = NO_SECTIONS }: DecisionContext,
+): readonly MeetingsEvent[] {
+  return section === null && sections.all.length > 1 ? [{ type: 'sitting-labelled', section, confirmed: true }] : [];
+}
+
+const beginRecess = (on = false): readonly MeetingsEvent[] => (on ? [{ type: 'recess-set', on }] : []);
 
 /**
  * A meeting that has a number gets its agenda and its protocol back. A new one is the first that was prepared, or else follows
  * on from the `last` agenda.
  */
 function endSitting(
-  state: ClassState,
+  state: MeetingsState,
   next: Sitting,
   last: readonly StoredStep[],
-  context: Deciding,
-): readonly ClassEvent[] {
+  context: MeetingsContext,
+): readonly MeetingsEvent[] {
   const { protocols, protocol, now, after } = context;
   const closing = leaveStep(protocol.outline, state, now);
   const marks = currentMarks(protocols, after(state, closing));

@@ -1,39 +1,12 @@
 /** The codes with which students add a device. They are in the log, so that any server can take one, and only one device can use it. */
 import { withEntry, withoutEntry } from '../base/collections.ts';
-import { logAsEvent, type ClassPart } from '../base/part.ts';
+import { logAsEvent } from '../base/part.ts';
 import { done, refuse } from '../base/decision.ts';
-
-export interface PinOffer {
-  /** The hash of the code. */
-  readonly pin: string;
-  /** Milliseconds since 1970. */
-  readonly until: number;
-  /** The hash of the token of the device that has used it, and may repeat a request whose answer was lost. */
-  readonly usedBy?: string;
-}
-
-/** `by`: the hash of the token of the device that shows the code. */
-type PinRecord =
-  | (PinOffer & { readonly type: 'pin-offered'; readonly by: string })
-  | { readonly type: 'pin-used'; readonly by: string; readonly pin: string; readonly token: string }
-  | { readonly type: 'pin-cancelled'; readonly by: string };
-
-interface Pins {
-  /** Each device's latest offer. */
-  state: { readonly pins?: ReadonlyMap<string, PinOffer> | undefined };
-  internalCommands: PinRecord;
-  events: PinRecord;
-}
-
-declare module '../base/class.ts' {
-  interface DeclaredParts {
-    pins: Pins;
-  }
-}
+import type { PeoplePart, PinsDeclaration, PinOffer } from './types.ts';
 
 export const PAIRING_MS = 5 * 60_000;
 
-export const pinsPart: ClassPart<Pins> = {
+export const pinsPart: PeoplePart<PinsDeclaration> = {
   state: {},
   internalCommands: {
     'pin-offered': logAsEvent,

@@ -1,11 +1,12 @@
 /** Which section each student is in: the one that an instructor moved them to, or else the roster's. */
 import { memo } from '../base/collections.ts';
 import { NO_SECTION_EDITS, type Section, type SectionLookup } from '../base/sections.ts';
-import type { ClassState } from '../base/class.ts';
 import { recordOf, recordsIn, type RecordView, type Register } from './records/records.ts';
 import { sectionIn } from './roster/roster.ts';
+import type { PeopleState } from './types.ts';
+import type { DecisionContext } from '../base/decision.ts';
 
-type Edited = Pick<ClassState, 'sections'>;
+type Edited = Pick<PeopleState, 'sections'>;
 
 /** `handle`: a pseudonym or a record's id. */
 export function sectionOf(state: Edited, register: Register, handle: string): Section | null {
@@ -58,4 +59,20 @@ export function withSection(state: Edited, register: Register, { section: cell, 
     ...(section !== null && { section }),
     ...(cell !== undefined && cell !== section && { rosterSection: cell }),
   };
+}
+
+export const NO_SECTIONS: SectionLookup = { all: [], find: () => null };
+
+export function isUnknownSection(section: Section | null, { sections = NO_SECTIONS }: DecisionContext): boolean {
+  return section !== null && !sections.all.includes(section);
+}
+
+/** Renames a section in a list of deadlines or dates. In a merge, the section that remains keeps its own. */
+export function withSectionRenamed<One extends { readonly section: Section | null }>(
+  all: readonly One[],
+  { section: from, to }: { readonly section: Section; readonly to: Section | null },
+): readonly One[] {
+  return to === null || all.some(({ section }) => section === to)
+    ? all.filter(({ section }) => section !== from)
+    : all.map((one) => (one.section === from ? { ...one, section: to } : one));
 }

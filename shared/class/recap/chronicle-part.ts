@@ -1,39 +1,11 @@
 /** What a recap needs to know about each sitting and the other parts don't keep: when its steps began, and its hints. */
 import { mapped, withEntry } from '../base/collections.ts';
-import { stepId, type StepKind } from '../meetings/agenda/agenda.ts';
-import { logAsEvent, type ClassPart } from '../base/part.ts';
-import type { ClassState } from '../base/class.ts';
-import type { Student } from '../base/people.ts';
+import { stepId } from '../meetings/agenda/agenda.ts';
+import { logAsEvent } from '../base/part.ts';
 import { shownSteps } from '../meetings/agenda/shown-agenda.ts';
+import type { RecapPart, ChroniclesDeclaration, RecapState, Chronicle } from './types.ts';
 
-/** Times are in milliseconds since 1970. */
-export interface Chronicle {
-  /** A step is listed each time that the class went to it. */
-  readonly visits: readonly { readonly id: string; readonly kind: StepKind; readonly at: number }[];
-  /** `room` is the number of the student's room, if they had one. */
-  readonly hints: readonly { readonly student: Student; readonly at: number; readonly room: number | null }[];
-}
-
-interface HintSent {
-  readonly type: 'hint-sent';
-  readonly student: Student;
-  readonly at: number;
-}
-
-interface Chronicles {
-  /** By sitting. */
-  state: { readonly chronicles: ReadonlyMap<number, Chronicle> };
-  internalCommands: HintSent;
-  events: HintSent;
-}
-
-declare module '../base/class.ts' {
-  interface DeclaredParts {
-    chronicles: Chronicles;
-  }
-}
-
-export const chroniclesPart: ClassPart<Chronicles> = {
+export const chroniclesPart: RecapPart<ChroniclesDeclaration> = {
   state: { chronicles: new Map() },
   internalCommands: { 'hint-sent': logAsEvent },
   events: {
@@ -58,10 +30,10 @@ export const chroniclesPart: ClassPart<Chronicles> = {
   },
 };
 
-export function chronicleOf({ chronicles, meeting }: ClassState, sitting = meeting): Chronicle {
+export function chronicleOf({ chronicles, meeting }: RecapState, sitting = meeting): Chronicle {
   return chronicles.get(sitting) ?? { visits: [], hints: [] };
 }
 
-function withChronicle(state: ClassState, change: Partial<Chronicle>): Chronicles['state'] {
+function withChronicle(state: RecapState, change: Partial<Chronicle>): ChroniclesDeclaration['state'] {
   return { chronicles: withEntry(state.chronicles, state.meeting, { ...chronicleOf(state), ...change }) };
 }

@@ -1,9 +1,8 @@
 /** A sitting's steps as they really went, each with its result. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import { countedVisit } from '../marks/whose-work/meeting-work.ts';
-import { heldSittings } from '../marks/sitting-marks.ts';
+import { heldSittings } from '../marks/meeting-column.ts';
 import type { MeetingStep } from '../meetings/agenda/agenda.ts';
-import type { ClassState } from '../base/class.ts';
 import type { VoteTally } from '../meetings/discussion/discussion.ts';
 import { workIn } from '../evidence/evidence.ts';
 import { chronicleOf } from './chronicle-part.ts';
@@ -13,6 +12,7 @@ import { shownSteps } from '../meetings/agenda/shown-agenda.ts';
 import { fullPortfolio } from '../meetings/steps/table.ts';
 import type { StudentRecord } from '../people/records/records.ts';
 import { traitsOf } from '../meetings/agenda/step-traits.ts';
+import type { RecapState } from './types.ts';
 
 export interface Share {
   readonly count: number;
@@ -37,7 +37,7 @@ export interface TaughtStep extends Pick<MeetingStep, 'kind' | 'title'> {
 /** `state` must include the sitting's shelved work. */
 export function taughtSteps(
   protocols: Outlined,
-  state: ClassState,
+  state: RecapState,
   sitting: number,
   students: readonly StudentRecord[],
 ): readonly TaughtStep[] {
@@ -55,7 +55,7 @@ export function taughtSteps(
 
 function resultOf(
   protocols: Outlined,
-  state: ClassState,
+  state: RecapState,
   sitting: number,
   step: Pick<MeetingStep, 'kind'> & { readonly id: string; readonly puzzle?: string },
   students: readonly StudentRecord[],
@@ -68,7 +68,7 @@ function resultOf(
 
 function puzzleResult(
   protocols: Outlined,
-  state: ClassState,
+  state: RecapState,
   sitting: number,
   students: readonly StudentRecord[],
   named?: string,
@@ -85,7 +85,7 @@ function puzzleResult(
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 
-function votesResult(state: ClassState, sitting: number, id: string): StepResult | undefined {
+function votesResult(state: RecapState, sitting: number, id: string): StepResult | undefined {
   const tallies = talliesIn(state);
   const asked = state.discussions.filter(
     (one) => one.meeting === sitting && one.step === id && (sitting < state.meeting || wasRevealed(one)),
@@ -103,7 +103,7 @@ function votesResult(state: ClassState, sitting: number, id: string): StepResult
 
 function ticketResult(
   protocols: Outlined,
-  state: ClassState,
+  state: RecapState,
   sitting: number,
   students: readonly StudentRecord[],
 ): StepResult | undefined {

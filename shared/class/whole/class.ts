@@ -1,80 +1,42 @@
 /** Puts a class together from its parts, and hands each event and command to those that handle it. */
 import type { Outlined } from '../../engine/game/outline.ts';
-import {
-  type ClassPart,
-  type Deciding,
-  type Handler,
-  type InternalContext,
-  type StudentContext,
-} from '../base/part.ts';
+import type { InternalContext, StudentContext } from '../base/part.ts';
+import { refuse } from '../base/decision.ts';
 import type {
-  ClassCommand,
-  ClassEvent,
+  ClassDecision,
+  ClassContext,
   ClassState,
+  ClassEvent,
+  ClassCommand,
   InternalClassCommand,
-  DeclaredParts,
-  StudentCommand,
-} from '../base/class.ts';
-import { refuse, type ClassDecision, type DecisionContext } from '../base/decision.ts';
+} from './types.ts';
 import type { Student } from '../base/people.ts';
-import { answerKeysPart } from '../marks/keys/answer-keys-part.ts';
-import { attemptsPart } from '../homework/attempts-part.ts';
-import { deadlinesPart } from '../homework/deadlines-part.ts';
-import { gamesPart } from '../meetings/rooms/games-part.ts';
-import { homeworkPart } from '../homework/assignments-part.ts';
-import { marksPart } from '../evidence/portfolio-part.ts';
-import { materialPart } from '../material/material-part.ts';
-import { meetingListPart } from '../meetings/meeting-list-part.ts';
-import { agendaPart } from '../meetings/agenda/agenda-part.ts';
-import { pollsPart } from '../meetings/polls/polls-part.ts';
-import { roomsPart } from '../meetings/rooms/rooms-part.ts';
-import { rosterPart } from '../people/enrolment-part.ts';
-import { sectionsPart } from '../people/sections-part.ts';
-import { sheetsPart } from '../marks/progress-sheets-part.ts';
-import { teamPart } from '../people/team-part.ts';
-import { termPart } from '../meetings/sittings-part.ts';
-import { meetingProtocol, type ClassProtocols } from '../base/protocol.ts';
+import type { ClassProtocols } from '../base/protocol.ts';
+import { meetingProtocol } from '../meetings/sittings.ts';
 import { isStudent } from '../people/students.ts';
-import { STEP_PARTS } from '../meetings/steps/table.ts';
-import { chroniclesPart } from '../recap/chronicle-part.ts';
-import { helpPart } from '../meetings/help-part.ts';
-import { pinsPart } from '../people/pins-part.ts';
-import { triesPart } from '../evidence/tries-part.ts';
+import { placeForLatecomer } from '../meetings/steps/table.ts';
+import type { MeetingsContext, StudentCommand, MeetingsDecision } from '../meetings/types.ts';
+import type { MarksContext, MarksDecision } from '../marks/types.ts';
+import type { MaterialContext } from '../material/types.ts';
+import { PARTS_BY_SUBJECT } from './parts.ts';
+import { puzzlesInHomework } from '../homework/assignments.ts';
+
+type Handler<One, Context, Result = ClassDecision> = (state: ClassState, one: One, context: Context) => Result;
+
+type WholeContext = MeetingsContext & MarksContext & MaterialContext;
 
 /** Each handler is only ever given its own type of event or command. */
 interface AnyPart {
   readonly state?: Partial<ClassState>;
   readonly events?: Record<string, Handler<ClassEvent, Outlined, Partial<ClassState>>>;
   readonly follows?: AnyPart['events'];
-  readonly commands?: Record<string, Handler<ClassCommand, Deciding>>;
-  readonly studentCommands?: Record<string, Handler<StudentCommand, StudentContext>>;
+  readonly commands?: Record<string, Handler<ClassCommand, WholeContext>>;
+  readonly studentCommands?: Record<string, Handler<StudentCommand, StudentContext, MeetingsDecision>>;
   readonly internalCommands?: Record<string, Handler<InternalClassCommand, InternalContext>>;
   readonly trim?: (state: ClassState) => Partial<ClassState>;
 }
 
-const PARTS = Object.values({
-  team: teamPart,
-  roster: rosterPart,
-  sections: sectionsPart,
-  rooms: roomsPart,
-  games: gamesPart,
-  term: termPart,
-  meetingList: meetingListPart,
-  plan: agendaPart,
-  homework: homeworkPart,
-  deadlines: deadlinesPart,
-  tries: triesPart,
-  pins: pinsPart,
-  chronicles: chroniclesPart,
-  help: helpPart,
-  attempts: attemptsPart,
-  marks: marksPart,
-  answerKeys: answerKeysPart,
-  material: materialPart,
-  polls: pollsPart,
-  sheets: sheetsPart,
-  ...STEP_PARTS,
-} satisfies { [Name in keyof DeclaredParts]: ClassPart<DeclaredParts[Name]> }) as readonly AnyPart[];
+const PARTS = Object.values(PARTS_BY_SUBJECT).flat() as readonly AnyPart[];
 
 /** Builds a lookup from an event or command type to the parts' handlers for it. The lookup throws if there are none. */
 function handlers<One>(tableOf: (part: AnyPart) => Record<string, One> | undefined): (type: string) => [One, ...One[]] {
@@ -111,23 +73,35 @@ export function trimClassState(state: ClassState): ClassState {
   return PARTS.reduce((now, { trim }) => ({ ...now, ...trim?.(state) }), state);
 }
 
-export function newCommandContext(protocols: ClassProtocols, state: ClassState, context: DecisionContext): Deciding {
-  const after: Deciding['after'] = (now, events) => applyClassEvents(protocols, now, events);
-  const inTurn: Deciding['inTurn'] = (now, ...decisions) =>
+/** A subject knows only its own slice of the state that it passes back, but that is always the whole object. */
+export function newCommandContext(protocols: ClassProtocols, state: ClassState, context: ClassContext): WholeContext {
+  const after = <State>(now: State, events: readonly ClassEvent[]): State =>
+    applyClassEvents(protocols, now as ClassState, events) as State;
+  const inTurn = <State, Event extends ClassEvent>(
+    now: State,
+    ...decisions: ((now: State) => readonly Event[])[]
+  ): Event[] =>
     decisions.flatMap((decide) => {
       const events = decide(now);
       now = after(now, events);
       return events;
     });
-  const decide: Deciding['decide'] = (now, command) => decideClass(protocols, now, command, context);
-  return { ...context, protocols, protocol: meetingProtocol(protocols, state), after, inTurn, decide };
+  return {
+    ...context,
+    protocols,
+    protocol: meetingProtocol(protocols, state),
+    after,
+    inTurn,
+    decide: (now, command) => decideClass(protocols, now as ClassState, command, context) as MarksDecision,
+    puzzlesInHomework: () => puzzlesInHomework(state),
+  };
 }
 
 export function decideClass(
   protocols: ClassProtocols,
   state: ClassState,
   command: ClassCommand,
-  context: DecisionContext,
+  context: ClassContext,
 ): ClassDecision {
   const [decide] = commandsOf(command.type);
   return decide(state, command, newCommandContext(protocols, state, context));
@@ -140,7 +114,7 @@ export function decideStudent(
   by: Student,
   now: number,
   { aliases = [by], holder = by }: Partial<Pick<StudentContext, 'aliases' | 'holder'>> = {},
-): ClassDecision {
+): MeetingsDecision {
   if (!(command.type === 'leave' ? isStudent(state, by) : state.students.has(by))) return refuse('unknown-student');
   const [decide] = studentCommandsOf(command.type);
   return decide(state, command, { protocols, protocol: meetingProtocol(protocols, state), by, now, aliases, holder });
@@ -152,5 +126,7 @@ export function decideClassInternal(
   command: InternalClassCommand,
 ): ClassDecision {
   const [decide] = internalCommandsOf(command.type);
-  return decide(state, command, { protocols });
+  const placeFor: InternalContext['placeFor'] = (student) =>
+    placeForLatecomer(meetingProtocol(protocols, state).outline, state, student);
+  return decide(state, command, { protocols, placeFor });
 }

@@ -33,6 +33,7 @@ import { typedUnder, withLinkShown, type Inheritance } from '../../class/people/
 import { joinedNow } from '../../class/marks/joining.ts';
 import { withWorkMoved } from '../../class/people/records/merges.ts';
 import { deviceViews } from '../../class/marks/whose-work/conflicts.ts';
+import { workLookupOf } from '../../class/homework/work-lookup.ts';
 
 export type PlacedName = Extract<Placement, Newcomer>;
 
@@ -58,7 +59,13 @@ export class Admission {
   place(said: Introduction, token: string): PlacedName | Refused {
     const { decided } = this.#log;
     const { name } = said;
-    const placed = placeName(this.#names.enrolled(decided), this.#names.typed, said, this.joinedNow());
+    const placed = placeName(
+      this.#names.enrolled(decided),
+      this.#names.typed,
+      said,
+      this.joinedNow(),
+      workLookupOf(decided),
+    );
     switch (placed.is) {
       case 'ambiguous':
         return refused('which-student', { name });
@@ -132,7 +139,7 @@ export class Admission {
   #makeRoom(isExpected: boolean): Refused | null {
     const enrolled = this.#names.enrolled(this.#log.decided);
     if (!isClassFull(enrolled, this.#deps.limits.students)) return null;
-    const guest = idleGuestIn(enrolled);
+    const guest = idleGuestIn(enrolled, workLookupOf(this.#log.decided));
     if (guest !== null) this.#log.runInternal({ type: 'deleted', who: guest.pseudonyms });
     return guest !== null || isExpected ? null : refused('class-full');
   }
@@ -202,7 +209,7 @@ export class Admission {
   /** Forgets a device that has given up its name without doing anything under it. If it was all that made a student, they go too. */
   async dropName(device: Device): Promise<{ readonly dropped?: true } | Refused> {
     const { pseudonyms } = device.own;
-    if (!isDisposable(this.#names.enrolled(this.#log.decided), device)) return {};
+    if (!isDisposable(this.#names.enrolled(this.#log.decided), device, workLookupOf(this.#log.decided))) return {};
     const refusal = await this.#log.record({ type: 'deleted', who: pseudonyms });
     if (refusal === null) await this.#names.forget(pseudonyms);
     return refusal ?? { dropped: true };

@@ -14,16 +14,16 @@ import {
 import { ownTask, type Assignment, type Homework, type WorkTerms } from '../../class/homework/homework.ts';
 import { isPostponed } from '../../class/base/clock-gaps.ts';
 import { scopeKey } from '../../class/evidence/evidence.ts';
-import { homeworkColumnId } from '../../class/marks/gradebook.ts';
+import { homeworkColumnId } from '../../class/base/columns.ts';
 import { memo } from '../../class/base/collections.ts';
 import type { StudentRecord } from '../../class/people/records/records.ts';
 import { extensionOf } from '../../class/marks/homework-deadlines.ts';
 import { findClassGame } from '../../class/meetings/rooms/games.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { forPlayers } from '../../learning/lessons/for-players.ts';
 import { examOf, type Lesson } from '../../learning/lessons/lesson.ts';
-import { worksheetScore } from '../../class/marks/scope-marks.ts';
+import { worksheetScore } from '../../class/homework/worksheet-score.ts';
 import type {
   AssignmentCard,
   AssignmentView,

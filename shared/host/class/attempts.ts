@@ -2,7 +2,7 @@
  * Attempts at the assignments of a class. Each has its own room, which is reconciled like the class's other rooms. The
  * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
  */
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { type Assignment, type Attempt, type Worksheet, type WorkTerms } from '../../class/homework/homework.ts';
 import type { Person } from '../../class/base/people.ts';
 import { isPlayed, playedIn } from '../../class/base/protocol.ts';

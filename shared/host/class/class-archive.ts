@@ -1,5 +1,6 @@
 /** Keeps a class quick to open: it takes snapshots, moves finished work to caches ("shelves"), and loads those on request. */
-import { scopeKey, workIn, type Scope } from '../../class/evidence/evidence.ts';
+import { scopeKey, workIn } from '../../class/evidence/evidence.ts';
+import type { Scope } from '../../class/base/activities.ts';
 import {
   EMPTY_SHELF,
   scopesOf,
@@ -11,7 +12,7 @@ import {
   type ArchiveShelf,
 } from '../../class/marks/shelves.ts';
 import { trimClassState } from '../../class/whole/class.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { chunksSize, type Append } from '../base/store.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassDeps } from './deps.ts';

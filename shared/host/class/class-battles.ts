@@ -1,8 +1,8 @@
 /** Runs a step of battles: it seats whoever is waiting, opens rooms as they are needed, and starts each room's next battle. */
 import { rulesLearnt } from '../../class/marks/battles-result.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { workIn } from '../../class/evidence/evidence.ts';
-import { meetingProtocol } from '../../class/base/protocol.ts';
+import { meetingProtocol } from '../../class/meetings/sittings.ts';
 import {
   currentBattle,
   decideNextBattle,

@@ -1,13 +1,14 @@
 /** The log of a class: its state, the commands that append to it, and whose budget each command is charged to. */
 import { lateMissEvent, withMisses } from '../../class/meetings/participation/misses.ts';
-import type { Activity } from '../../class/evidence/evidence.ts';
+import type { Activity } from '../../class/base/activities.ts';
 import type {
   ClassCommand,
   ClassEvent,
   ClassState,
   InternalClassCommand,
-  StudentCommand,
-} from '../../class/base/class.ts';
+  ClassDecision,
+} from '../../class/whole/types.ts';
+import type { StudentCommand } from '../../class/meetings/types.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import { EventStream, type StreamLength } from '../base/event-stream.ts';
 import { LogBudget, type BudgetPayer } from '../base/log-budget.ts';
@@ -18,7 +19,6 @@ import { ClassArchive } from './class-archive.ts';
 import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
 import type { StoredLog } from './snapshots.ts';
-import type { ClassDecision } from '../../class/base/decision.ts';
 import { timeSince } from '../../class/meetings/sittings.ts';
 import { currentTraits } from '../../class/meetings/agenda/step-traits.ts';
 import { evolveClass } from '../../class/whole/class.ts';

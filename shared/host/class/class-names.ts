@@ -15,7 +15,7 @@ import {
 } from '../../class/people/records/records.ts';
 import type { RecordId } from '../../class/base/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/people/roster/roster.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { registerFromRows, rowsOfRegister } from '../../class/people/records/stored-records.ts';
 import { isNamesake, uniqueName } from '../../engine/room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
@@ -114,7 +114,7 @@ export class ClassNames {
   }
 
   /** What devices are looked up in. With `decided`, it includes the arrivals that are still being stored. */
-  enrolled(state = this.#log.state): Enrolled {
+  enrolled(state = this.#log.state): Enrolled<ClassState> {
     return { state, register: this.#register, tokenHash: this.#deps.ids.tokenHash };
   }
 

@@ -2,7 +2,7 @@
  * Stores the pictures of classes (ADR 43). Each is a one-line stream, whose names list the classes that reference it. A
  * class's album lists its pictures. A picture is deleted when the last class releases it.
  */
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import type { UploadedPicture } from '../../class/base/pictures.ts';
 import { picturesIn } from '../../files/picture.ts';
 import { MEGABYTE } from '../../files/text-file.ts';

@@ -1,5 +1,5 @@
-import type { ClassEvent } from '../../class/base/class.ts';
-import type { Scope } from '../../class/evidence/evidence.ts';
+import type { ClassEvent } from '../../class/whole/types.ts';
+import type { Scope } from '../../class/base/activities.ts';
 import type { Store } from '../base/store.ts';
 import { classStream, reasonsStream, roomStream, rosterStream, sessionStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';

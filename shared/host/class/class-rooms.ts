@@ -1,11 +1,11 @@
 /** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
 import { decideClassInternal } from '../../class/whole/class.ts';
-import { meetingProtocol } from '../../class/base/protocol.ts';
+import { meetingProtocol } from '../../class/meetings/sittings.ts';
 import { isAnswerSecret } from '../../class/meetings/discussion/open-discussion.ts';
 import type { Student } from '../../class/base/people.ts';
 import { decideNextNight, isOnCampaign, startsNights } from '../../class/meetings/steps/nights.ts';
 import { areGamesPaused } from '../../class/meetings/agenda/agenda.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import { isNight } from '../../engine/game/mode.ts';
 import type { Room } from '../room/room.ts';

@@ -6,7 +6,7 @@ import {
   type WeekInView,
 } from '../../class/marks/standings/meeting-standings.ts';
 import { scopesOfWeek, weekOf } from '../../class/marks/standings/weeks.ts';
-import type { Scope } from '../../class/evidence/evidence.ts';
+import type { Scope } from '../../class/base/activities.ts';
 import { sessionsIn } from '../../class/meetings/rooms/games.ts';
 import { storedScopes } from '../../class/meetings/sittings.ts';
 import type { StudentRecord } from '../../class/people/records/records.ts';

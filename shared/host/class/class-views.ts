@@ -1,5 +1,5 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
-import { meetingProtocol, type ClassProtocols } from '../../class/base/protocol.ts';
+import type { ClassProtocols } from '../../class/base/protocol.ts';
 import { correctionsIn } from '../../class/marks/keys/answer-keys.ts';
 import { workIn } from '../../class/evidence/evidence.ts';
 import { highlightedMoment } from '../../class/meetings/discussion/open-discussion.ts';
@@ -23,18 +23,27 @@ import {
 } from '../../class/meetings/agenda/agenda.ts';
 import { rulesOf, countingAt } from '../../class/meetings/steps/table.ts';
 import { placesOf } from '../../class/meetings/rooms/seating.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import type { DashboardView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
 import { deletionRequests } from '../../class/people/students.ts';
 import { isDamaged, nameIn, partIn, recordsIn, type StudentRecord } from '../../class/people/records/records.ts';
-import { quizAtStep, quizView, sealedQuiz, ticketView } from '../../class/evidence/quiz.ts';
+import { quizView, sealedQuiz } from '../../class/evidence/quiz.ts';
+import { quizAtStep } from '../../class/meetings/ticket/ticket-quiz.ts';
+import { ticketView } from '../../class/meetings/ticket/ticket-view.ts';
 import { ownWarmUp, warmUpView } from '../../class/meetings/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassReasons } from './class-reasons.ts';
 import type { ClassPresence } from './class-presence.ts';
 import { protocolField } from '../../engine/game/protocol-id.ts';
-import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../../class/meetings/sittings.ts';
+import {
+  meetingProtocol,
+  hasEarlierTicket,
+  isGuest,
+  isInRecess,
+  sittingOf,
+  timeSince,
+} from '../../class/meetings/sittings.ts';
 import { meetingSummaries } from '../../class/meetings/meeting-list.ts';
 import { currentTraits, isOnlyPlay, traitsOf } from '../../class/meetings/agenda/step-traits.ts';
 import {

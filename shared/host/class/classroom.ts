@@ -7,7 +7,8 @@ import { stepId, type GameMoment, type ShownAgenda } from '../../class/meetings/
 import type { ClassProtocols } from '../../class/base/protocol.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type { CheckedCommand, Worksheet } from '../../class/homework/homework.ts';
-import type { ClassCommand, ClassState, InternalClassCommand, StudentCommand } from '../../class/base/class.ts';
+import type { ClassCommand, ClassState, InternalClassCommand } from '../../class/whole/types.ts';
+import type { StudentCommand } from '../../class/meetings/types.ts';
 import { isRestarted, peopleIn } from '../../class/homework/assignments.ts';
 import type { Student } from '../../class/base/people.ts';
 import { everyStudent, teacherByToken } from '../../class/people/students.ts';
@@ -26,8 +27,7 @@ import { DeviceCommands } from './device-commands.ts';
 import { HomeworkWorkers } from './homework-workers.ts';
 import { Pairing } from './pairing.ts';
 import { ticketHolderFor } from '../../class/marks/whose-work/meeting-work.ts';
-import { withTryBegun } from '../../class/marks/whose-work/counted-try.ts';
-import type { ClassDecision } from '../../class/base/decision.ts';
+import { withTryBegun } from '../../class/marks/whose-work/begun-tries.ts';
 import type { Device } from '../../class/people/devices/devices.ts';
 import type { RoomAccess } from '../room/room-view.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type ClassViewerId } from './class-presence.ts';
@@ -62,10 +62,11 @@ import type { MeetingWithSteps } from '../../wire/meeting-view.ts';
 import { decideClassInternal, decideStudent } from '../../class/whole/class.ts';
 import { prepareCommand } from '../../class/whole/prepared-command.ts';
 import { shownAgenda, shownSteps } from '../../class/meetings/agenda/shown-agenda.ts';
-import { upgradeAgenda } from '../../class/meetings/agenda/agenda-upgrade.ts';
+import { upgradeAgenda } from '../../class/whole/agenda-upgrade.ts';
 import { isAnswerSecret } from '../../class/meetings/discussion/open-discussion.ts';
 import { ClassDowntime } from './downtime.ts';
 import { Recaps } from './recaps.ts';
+import type { MarksDecision } from '../../class/marks/types.ts';
 
 export type LoadedClass = StoredLog & StoredNames & { readonly reasons: readonly StoredReason[] };
 
@@ -297,7 +298,7 @@ export class Classroom implements RegistryItem {
     );
   }
 
-  #withTry(decision: ClassDecision): ClassDecision {
+  #withTry(decision: MarksDecision): MarksDecision {
     return withTryBegun(this.decided, this.names.register, decision, this.now());
   }
 

@@ -1,7 +1,7 @@
 /** Narrows the owner's view of a class to what a colleague may see. */
 import { hasRole, type Teacher } from '../../class/people/team.ts';
 import { currentWarmUp } from '../../class/meetings/steps/warm-up.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { recordsIn } from '../../class/people/records/records.ts';
 import type { DashboardView } from '../../wire/class-view.ts';
 import type { ClassNames } from './class-names.ts';

@@ -1,5 +1,5 @@
 /** When each student of a class was connected. It is kept in memory, so it knows nothing from before the class was loaded. */
-import type { ActivityMiss } from '../../class/evidence/evidence.ts';
+import type { ActivityMiss } from '../../class/base/activities.ts';
 import type { Student } from '../../class/base/people.ts';
 import type { Clock } from '../base/clock.ts';
 

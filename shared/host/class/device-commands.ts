@@ -1,8 +1,8 @@
 /** Carries out what the teaching team decides about a student's devices and tries. Each decision goes into the history of the marks. */
 import { conflictsOf } from '../../class/marks/whose-work/conflicts.ts';
-import type { ColumnId } from '../../class/evidence/mark-pair.ts';
+import type { ColumnId } from '../../class/base/columns.ts';
 import type { Authorship } from '../../class/people/team.ts';
-import { withdrawStudent } from '../../class/meetings/rooms/seats.ts';
+import { withdrawStudent } from '../../class/people/leaving.ts';
 import { isStudent } from '../../class/people/students.ts';
 import { pairedWith, studentAmong, withApproval, type Enrolled } from '../../class/people/devices/devices.ts';
 import { joinedNow } from '../../class/marks/joining.ts';
@@ -27,7 +27,8 @@ import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import type { TermTracker } from './term-keeper.ts';
-import { settlementOf } from '../../class/marks/whose-work/counted-try.ts';
+import { settlementOf } from '../../class/evidence/counted-try.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 
 interface ClassParts {
   readonly log: ClassLog;
@@ -168,7 +169,7 @@ function deviceToTake(register: Register, id: string, who: string): StudentRecor
 }
 
 function withSettlement(
-  { state, register }: Enrolled,
+  { state, register }: Enrolled<ClassState>,
   { record: id, column, seen, counts }: CommandOf<'settle'>,
   author: Authorship,
 ): Register | WireRefusal {

@@ -1,5 +1,6 @@
 /** Draws up the shortlist of a discussion, from the current meeting's games or a debrief's moments. */
-import { isPlayed, type PlayedProtocol, meetingProtocol } from '../../class/base/protocol.ts';
+import { isPlayed, type PlayedProtocol } from '../../class/base/protocol.ts';
+import { meetingProtocol } from '../../class/meetings/sittings.ts';
 import {
   discussionsOfMeeting,
   discussionsOfStep,
@@ -24,7 +25,7 @@ import { conceptsToCome, questionAgainst, refutedBefore } from '../../class/meet
 import { sessionsIn } from '../../class/meetings/rooms/games.ts';
 import { memo } from '../../class/base/collections.ts';
 import { highlightedIn, type ShortlistEntry } from '../../class/meetings/discussion/discussion-views.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import type { Failure } from '../../engine/replay/diagnosis.ts';
 import { sightsIn } from '../../engine/room/state.ts';

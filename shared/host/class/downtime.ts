@@ -1,8 +1,7 @@
 /** Keeps outages and wrong clocks from counting against a class: its steps stand still, and its deadlines move. */
-import { homeworkColumnId } from '../../class/marks/gradebook.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import { homeworkColumnId, type ColumnId } from '../../class/base/columns.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { canMoveDeadlines, movedBy, type ClockGap } from '../../class/base/clock-gaps.ts';
-import type { ColumnId } from '../../class/evidence/mark-pair.ts';
 import { withRecords, type Register, type StoredRecord } from '../../class/people/records/records.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';

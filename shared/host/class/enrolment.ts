@@ -3,7 +3,7 @@
  * written first, so a crash in between never leaves access that the instructor has withdrawn.
  */
 import { peopleIn } from '../../class/homework/assignments.ts';
-import type { InternalClassCommand } from '../../class/base/class.ts';
+import type { InternalClassCommand, ClassState } from '../../class/whole/types.ts';
 import { type Joined, type RecordId, type Student } from '../../class/base/people.ts';
 import { withoutWaitingFor } from '../../class/people/records/accounts.ts';
 import { changesTo, conflictsOf, type CellEdit } from '../../class/people/records/adjustments.ts';
@@ -21,9 +21,9 @@ import {
   withNewLinks,
   withRecords,
   type DeviceCommand,
-  type RecordCommand,
   type Register,
   type StudentRecord,
+  type RecordCommand,
 } from '../../class/people/records/records.ts';
 import { UNLISTED, type RosterUpload, type StudentKey } from '../../class/people/roster/roster.ts';
 import { isRegisterFull } from '../../class/people/records/stored-records.ts';
@@ -36,7 +36,7 @@ import type { ClassNames } from './class-names.ts';
 import type { ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Authorship } from '../../class/people/team.ts';
-import { homeworkColumnId } from '../../class/marks/gradebook.ts';
+import { homeworkColumnId } from '../../class/base/columns.ts';
 import { EVERY_COLUMN } from '../../class/people/records/mark-history.ts';
 import { isConfirmed, linksIn, REVOKED, withoutDevices, type Enrolled } from '../../class/people/devices/devices.ts';
 import { excusesFor } from '../../class/marks/whose-work/counted-work.ts';
@@ -337,7 +337,7 @@ export class Enrolment {
 
   /** An edit that may be refused. Edits are queued, so it is decided again on the register that it finally meets. */
   async tryEdit(
-    decide: (enrolled: Enrolled) => Register | WireRefusal,
+    decide: (enrolled: Enrolled<ClassState>) => Register | WireRefusal,
     ...first: readonly InternalClassCommand[]
   ): Promise<Refused | null> {
     let refusal = null as Refused | null;

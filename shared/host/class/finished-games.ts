@@ -1,5 +1,5 @@
 /** Reads a class's finished games with their verdicts and players, for discussions and recaps. */
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { workIn } from '../../class/evidence/evidence.ts';
 import { markingProtocolOf, playedIn, type PlayedProtocol } from '../../class/base/protocol.ts';
 import type { FinishedGame } from '../../class/meetings/discussion/candidate-moments.ts';

@@ -1,16 +1,8 @@
 /** Marks the finished games of a class. The evidence goes into the class's log, so that it outlives the records. */
 import { activityByStudent, lastMinutePlayers, type GameActivity } from '../../class/marks/games/activity-by-person.ts';
 import { SHORTEST_ACTIVITY_MS } from '../../class/meetings/participation/counting.ts';
-import {
-  hasEvidence,
-  workIn,
-  type Activity,
-  type Evidence,
-  type EvidenceEvent,
-  type ActivityMiss,
-  type Scope,
-} from '../../class/evidence/evidence.ts';
-import type { CommandOf } from '../../class/base/class.ts';
+import { hasEvidence, workIn, type Evidence, type WorkEvent } from '../../class/evidence/evidence.ts';
+import type { Activity, ActivityMiss, Scope } from '../../class/base/activities.ts';
 import type { Student } from '../../class/base/people.ts';
 import { evidenceInGame, evidenceInMeeting, type GameParticipation } from '../../class/marks/games/game-evidence.ts';
 import { isPlayed, playedIn } from '../../class/base/protocol.ts';
@@ -29,6 +21,8 @@ import type { ClassLog } from './class-log.ts';
 import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
 import { playersWhoStalled } from '../../class/marks/games/undone-moves.ts';
+import type { OfType } from '../../class/base/part.ts';
+import type { InternalClassCommand } from '../../class/whole/types.ts';
 
 const READ_AT_ONCE = 4;
 /** Games are held in memory until they are marked, which happens early once they have this many events. */
@@ -38,7 +32,7 @@ interface ReadGame {
   readonly session: string;
   readonly events: number;
   /** The evidence depends on the marks of earlier games, so this is called at the moment of marking. */
-  readonly find: () => CommandOf<'mark'>['found'];
+  readonly find: () => OfType<InternalClassCommand, 'mark'>['found'];
 }
 
 export class GameMarker {
@@ -127,7 +121,7 @@ export class GameMarker {
     room: RoomState,
     activity: GameActivity,
     byMember: ReadonlyMap<Member, readonly Evidence[]>,
-  ): CommandOf<'mark'>['found'] {
+  ): OfType<InternalClassCommand, 'mark'>['found'] {
     const { session } = game;
     const students = this.#log.decided.members.get(room.code) ?? new Map<Member, string>();
     const observed = [...byMember].flatMap(([member, found]) => {
@@ -163,7 +157,7 @@ export class GameMarker {
     const movers = new Set(
       [...activity.seats.map(({ player }) => player), ...commanders].map((one) => students.get(one)),
     );
-    const participated = counted.flatMap(({ student, acted }): EvidenceEvent[] => {
+    const participated = counted.flatMap(({ student, acted }): WorkEvent[] => {
       const done = acted || tried.has(student);
       const event = { type: 'participated', scope, who: [student], activity: `game ${session}`, done } as const;
       if (done) return [event];
@@ -187,7 +181,7 @@ export class GameMarker {
     record: SessionRecord,
     room: RoomState,
     played: GameActivity,
-  ): readonly EvidenceEvent[] {
+  ): readonly WorkEvent[] {
     const { members, turnout = [] } = this.#log.decided;
     const students = members.get(room.code) ?? new Map<Member, Student>();
     const tried = room.aids.flatMap(({ member, aid }) => (aid.type === 'stopped' ? (students.get(member) ?? []) : []));
@@ -201,7 +195,7 @@ export class GameMarker {
       silent.map(({ seat }) => seat),
     );
     const missed = [...undone].flatMap((member) => students.get(member) ?? []);
-    return [...new Set([...took, ...missed])].flatMap((student): EvidenceEvent[] => {
+    return [...new Set([...took, ...missed])].flatMap((student): WorkEvent[] => {
       const done = took.has(student);
       const miss = done ? null : this.#missOf(student, game, false);
       const event = { type: 'participated', scope, who: [student], activity, done } as const;
@@ -217,7 +211,11 @@ export class GameMarker {
   }
 
   /** The evidence from a homework attempt. Only a person's first attempt with any evidence counts, and later ones are practice. */
-  #atHome(scope: { readonly assignment: number }, record: SessionRecord, room: RoomState): CommandOf<'mark'>['found'] {
+  #atHome(
+    scope: { readonly assignment: number },
+    record: SessionRecord,
+    room: RoomState,
+  ): OfType<InternalClassCommand, 'mark'>['found'] {
     const { attempts, portfolio } = this.#log.decided;
     const attempt = attempts.get(room.code);
     const lesson = attempt && lessonOf(this.#log.decided, attempt);

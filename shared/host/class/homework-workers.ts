@@ -1,6 +1,5 @@
 /** Finds out who is beginning a homework, and gives them a pseudonym if they need one. */
 import { extensionOf } from '../../class/marks/homework-deadlines.ts';
-import type { CommandOf } from '../../class/base/class.ts';
 import { type Starter, type Worksheet, type WorkTerms } from '../../class/homework/homework.ts';
 import type { Person } from '../../class/base/people.ts';
 import { isAssignedTo, starterOf, worksheetByToken } from '../../class/homework/assignments.ts';
@@ -22,6 +21,8 @@ import type { Admission, PlacedName } from './admission.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
+import type { OfType } from '../../class/base/part.ts';
+import type { InternalClassCommand } from '../../class/whole/types.ts';
 
 /** A typed name, or the hash of a device's or a worksheet's token. It is looked up when the work begins, as it may be revoked. */
 export type WorkerCaller = Introduction | { readonly as: string } | { readonly worksheet: string };
@@ -174,7 +175,7 @@ export class HomeworkWorkers {
   /** Starts an attempt or a worksheet, and names the person if they are new. */
   async start(
     { person, newcomer }: Worker,
-    command: CommandOf<'attempt' | 'begin-worksheet'>,
+    command: OfType<InternalClassCommand, 'attempt' | 'begin-worksheet'>,
   ): Promise<Refused | null> {
     const before = this.#log.decided;
     const starting = this.#log.record(command);

@@ -1,6 +1,7 @@
 /** The limits that a class is approaching, for its dashboard. */
-import { MAX_ASSIGNMENTS, MAX_ATTEMPTS, MAX_LESSONS } from '../../class/homework/homework.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import { MAX_ASSIGNMENTS, MAX_ATTEMPTS } from '../../class/homework/homework.ts';
+import { MAX_LESSONS } from '../../class/meetings/lessons-part.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { homeworkCount } from '../../class/homework/assignments.ts';
 import type { LimitWarning } from '../../wire/class-view.ts';
 import { assignmentViews } from './assignment-views.ts';

@@ -2,7 +2,8 @@
  * A student adds a device by entering a code that another of theirs shows. Guesses are limited for each code rather than for each
  * address, because a whole class may pair from one address at once, with its share of typos.
  */
-import { PAIRING_MS, type PinOffer } from '../../class/people/pins-part.ts';
+import { PAIRING_MS } from '../../class/people/pins-part.ts';
+import type { PinOffer } from '../../class/people/types.ts';
 import { withPairing } from '../../class/people/devices/pairing.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { takeTokens, type TokenBucket } from '../base/token-bucket.ts';

@@ -1,5 +1,5 @@
 /** Builds the recap that one member of the teaching team may see. */
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { workIn } from '../../class/evidence/evidence.ts';
 import { recordsIn, nameIn } from '../../class/people/records/records.ts';
 import type { RecordId, Student } from '../../class/base/people.ts';

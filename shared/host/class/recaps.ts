@@ -4,7 +4,7 @@
  */
 import { classNeeds } from '../../class/marks/standings/class-needs.ts';
 import { standingsOf } from '../../class/evidence/standing.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { workIn } from '../../class/evidence/evidence.ts';
 import { isPlayed, playedIn } from '../../class/base/protocol.ts';
 import { digestOfGame, type GameDigest } from '../../class/recap/game-digest.ts';

@@ -2,7 +2,7 @@
  * What an operator can do for an instructor who has lost their link. It works on the store alone, so that no game is
  * resumed. A server that shares the store notices the new lines, and makes everybody enter again.
  */
-import type { ClassEvent } from '../../class/base/class.ts';
+import type { ClassEvent } from '../../class/whole/types.ts';
 import { OWNER } from '../../class/people/team.ts';
 import { teacherByToken } from '../../class/people/students.ts';
 import { recordsIn } from '../../class/people/records/records.ts';

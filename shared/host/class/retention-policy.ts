@@ -1,6 +1,6 @@
 /** How long a class and its games are kept, in days. Infinity means until somebody deletes them, which is the default. */
 import type { StoredStep } from '../../class/meetings/agenda/agenda.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { DELETING_DAYS, FOR_GOOD } from '../../class/meetings/rooms/games.ts';
 import { meetingsIn } from '../../class/meetings/meeting-list.ts';
 import type { RetentionDays } from '../../wire/class-view.ts';

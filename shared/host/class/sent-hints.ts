@@ -1,6 +1,6 @@
 /** The hints that instructors have sent. They are held only in memory, so they can't affect a mark. */
 import type { Student } from '../../class/base/people.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import type { StudentOfClass, StudentView } from '../../wire/class-view.ts';
 
 interface Hint {

@@ -1,6 +1,6 @@
 /** The grades that an earlier release gave for a class's first meeting and its homework. The gradebook keeps them. */
 import type { Grade, LegacyGrades } from '../../class/evidence/mark-pair.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { assignmentIn, attemptsAt, questionCount } from '../../class/homework/assignments.ts';
 import { activityByGame } from './student-activity.ts';
 import { isBetter, type LessonResult } from '../../learning/lessons/result.ts';

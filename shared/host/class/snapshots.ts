@@ -4,10 +4,11 @@
  */
 import { peopleIn } from '../../class/homework/assignments.ts';
 import type { Person } from '../../class/base/people.ts';
-import { scopeKey, type Scope } from '../../class/evidence/evidence.ts';
+import { scopeKey } from '../../class/evidence/evidence.ts';
+import type { Scope } from '../../class/base/activities.ts';
 import type { ArchiveShelf } from '../../class/marks/shelves.ts';
 import { evolveClass, NO_CLASS } from '../../class/whole/class.ts';
-import type { ClassEvent, ClassState } from '../../class/base/class.ts';
+import type { ClassEvent, ClassState } from '../../class/whole/types.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { AssignmentView } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';

@@ -1,5 +1,5 @@
 import { activityByStudent, type StudentActivity } from '../../class/marks/games/activity-by-person.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import type { ClassGameEntry } from '../../class/meetings/rooms/games.ts';
 import { sightsIn } from '../../engine/room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';

@@ -1,11 +1,10 @@
 /** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
 import type { PreparedCommand } from '../../class/whole/prepared-command.ts';
 import { gameStepId } from '../../class/meetings/agenda/agenda-part.ts';
-import type { DecisionContext } from '../../class/base/decision.ts';
 import type { SubjectToOpen } from '../../class/meetings/discussion/discussion.ts';
-import type { ClassEvent, ClassState } from '../../class/base/class.ts';
+import type { ClassContext, ClassEvent, ClassState } from '../../class/whole/types.ts';
 import { areGamesPaused, stepId, type GameMoment } from '../../class/meetings/agenda/agenda.ts';
-import { meetingProtocol } from '../../class/base/protocol.ts';
+import { meetingProtocol } from '../../class/meetings/sittings.ts';
 import type { ShortlistEntry } from '../../class/meetings/discussion/discussion-views.ts';
 import { isDiscussStep } from '../../class/meetings/discussion/open-discussion.ts';
 import { shownAgenda } from '../../class/meetings/agenda/shown-agenda.ts';
@@ -37,7 +36,7 @@ interface TeachRequest {
 }
 
 /** What has to be awaited before a command can be decided. */
-interface Gathered extends Pick<DecisionContext, 'subject' | 'recalled'> {
+interface Gathered extends Pick<ClassContext, 'subject' | 'recalled'> {
   readonly rooms: readonly Room[];
   readonly endsSitting: boolean;
 }
@@ -96,7 +95,7 @@ export class TeachingCommands {
     if (log.writer.answerAtOnce(id, payer, answer)) return;
 
     const fresh: Room[] = [];
-    const context = (): DecisionContext => this.#context(gathered, fresh);
+    const context = (): ClassContext => this.#context(gathered, fresh);
     this.#term.callRoll();
     if (instruction.needsConnection(log.decided)) this.#term.sendDisconnectedHome();
     if (gathered.endsSitting || instruction.endsGames(log.decided, context())) endGames(gathered.rooms);
@@ -147,7 +146,7 @@ export class TeachingCommands {
     };
   }
 
-  #context({ rooms, subject, recalled }: Omit<Gathered, 'endsSitting'>, fresh: readonly Room[]): DecisionContext {
+  #context({ rooms, subject, recalled }: Omit<Gathered, 'endsSitting'>, fresh: readonly Room[]): ClassContext {
     return {
       ...(subject && { subject }),
       ...(recalled && { recalled }),

@@ -3,7 +3,7 @@
  * revokes with their link. The rows here only point to that token, so a row without its token has no effect.
  */
 import { OWNER, type Teacher, type TeacherId } from '../../class/people/team.ts';
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import { teacherByToken } from '../../class/people/students.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';

@@ -1,5 +1,5 @@
 /** The teaching team of a running class: whose token is whose, what each member sees, and the owner's changes to it. */
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import {
   hasRole,
   MAX_COLLEAGUES,

@@ -3,7 +3,7 @@ import type { EarlierGrades } from '../../class/marks/term-marks.ts';
 import { workIn } from '../../class/evidence/evidence.ts';
 import type { LegacyGrades } from '../../class/evidence/mark-pair.ts';
 import type { Student } from '../../class/base/people.ts';
-import type { ClassState, CommandOf } from '../../class/base/class.ts';
+import type { ClassState, InternalClassCommand } from '../../class/whole/types.ts';
 import { hasUnstoredGrades } from '../../class/meetings/rooms/games.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import { classStream } from '../base/stream-names.ts';
@@ -15,6 +15,7 @@ import type { ClassDeps } from './deps.ts';
 import { DAY_MS } from './retention-policy.ts';
 import { isGuest, sittingOf } from '../../class/meetings/sittings.ts';
 import { homeworkGrade, legacyGradesOf } from './single-grades.ts';
+import type { OfType } from '../../class/base/part.ts';
 
 export class TermTracker {
   readonly #log: ClassLog;
@@ -104,7 +105,9 @@ export class TermTracker {
     return this.record({ type: 'legacy-graded', grades: await this.legacyGrades() });
   }
 
-  record(record: CommandOf<'went-home' | 'legacy-graded' | 'colleague-set' | 'visited'>): Promise<Refused | null> {
+  record(
+    record: OfType<InternalClassCommand, 'went-home' | 'legacy-graded' | 'colleague-set' | 'visited'>,
+  ): Promise<Refused | null> {
     return this.#log.record(record);
   }
 }

@@ -1,5 +1,5 @@
 /** Carries out changes to the gradebook's uploaded columns. As with any edit of the records, the log is written first. */
-import { uploadColumnId, type ColumnId } from '../../class/evidence/mark-pair.ts';
+import { uploadColumnId, type ColumnId } from '../../class/base/columns.ts';
 import type { Authorship } from '../../class/people/team.ts';
 import { isRegisterFull } from '../../class/people/records/stored-records.ts';
 import { isStaleUpload, withoutColumn, withUpload, type UploadCommand } from '../../class/marks/uploaded-marks.ts';

@@ -1,5 +1,5 @@
 /** The review of a class. Its games are never due by themselves: they go with the class, or when its own period for them ends. */
-import type { ClassEvent, ClassState } from '../../class/base/class.ts';
+import type { ClassEvent, ClassState } from '../../class/whole/types.ts';
 import { scopesOf } from '../../class/marks/shelves.ts';
 import { hasUnstoredGrades } from '../../class/meetings/rooms/games.ts';
 import { classStream, rosterStream, sessionStream } from '../base/stream-names.ts';

@@ -1,5 +1,5 @@
 /** What the reviews of classes and of rooms have in common. */
-import type { ClassState } from '../../class/base/class.ts';
+import type { ClassState } from '../../class/whole/types.ts';
 import type { LegacyGrades } from '../../class/evidence/mark-pair.ts';
 import { latestTimeOf } from '../base/clock-history.ts';
 import type { Downtimes } from '../base/outages.ts';

@@ -2,7 +2,7 @@
 import { agenda } from './agenda.ts';
 import { vi } from 'vitest';
 import type { ClassModel } from '#client/class/model/class-model.svelte.ts';
-import type { ClassCommand } from '#shared/class/base/class.ts';
+import type { ClassCommand } from '#shared/class/whole/types.ts';
 import type { SeatPlace, Student } from '#shared/class/base/people.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';

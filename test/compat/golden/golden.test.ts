@@ -7,7 +7,7 @@ import path from 'node:path';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { NO_CLASS } from '#shared/class/whole/class.ts';
-import type { ClassEvent } from '#shared/class/base/class.ts';
+import type { ClassEvent } from '#shared/class/whole/types.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '#shared/protocols/paxos/play/header.ts';
 import { readRecord } from '#shared/protocols/paxos/play/record.ts';
@@ -97,7 +97,7 @@ test('a lesson written before newer fields existed is still valid, and so are it
 
 test.each([
   ['rooms', ROOMS, 'shared/engine/room/events.ts', 'RoomEvent'],
-  ['classes', [...EARLY_CLASSES, ...CLASSES], 'shared/class/base/class.ts', 'ClassEvent'],
+  ['classes', [...EARLY_CLASSES, ...CLASSES], 'shared/class/whole/types.ts', 'ClassEvent'],
   ['Paxos', GAMES, 'shared/protocols/paxos/play/events.ts', 'GameEvent'],
   // The engine's events are the same in every protocol.
   ['the march', [...GAMES, 'night'], 'shared/protocols/paxos/march/events.ts', 'MarchEvent'],

@@ -4,7 +4,7 @@ import { newToken } from '#server/system/random-ids.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import type { ClassCommand } from '#shared/class/base/class.ts';
+import type { ClassCommand } from '#shared/class/whole/types.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
 import { eventually } from '../../support/eventually.ts';

@@ -1,7 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { LIMITS } from '#server/limits/limits.ts';
 import { writeClassFile } from '#shared/class/material/class-file.ts';
-import { MAX_ASSIGNMENTS, MAX_LESSONS } from '#shared/class/homework/homework.ts';
+import { MAX_ASSIGNMENTS } from '#shared/class/homework/homework.ts';
+import { MAX_LESSONS } from '#shared/class/meetings/lessons-part.ts';
 import { MAX_UPLOADS } from '#shared/class/evidence/mark-pair.ts';
 import { MAX_MEETINGS } from '#shared/class/meetings/meeting.ts';
 import { AGENDA_LIMITS } from '#shared/class/meetings/agenda/agenda.ts';

@@ -1,6 +1,7 @@
 /** Whatever somebody asks for, as fast as a socket can: what it adds to the logs is bounded. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { ClassCommand, StudentCommand } from '#shared/class/base/class.ts';
+import type { ClassCommand } from '#shared/class/whole/types.ts';
+import type { StudentCommand } from '#shared/class/meetings/types.ts';
 import { STAGES } from '#shared/class/meetings/discussion/discussion.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { systemClock } from '#server/system/system-clock.ts';
@@ -482,6 +483,12 @@ describe('in a class', () => {
       offerPin: () => guest.request('offerPin', { code, token: students[0].token }),
       join: (i) => guest.request('join', { code: room, name: `guest ${i}` }),
       attend: (i) => guest.request('attend', { code, name: `guest ${i}`, token: newToken() }),
+      dropName: async (i) => {
+        const [given, kept] = [newToken(), newToken()];
+        await guest.request('attend', { code, name: `mistake ${i}`, token: given });
+        await guest.request('attend', { code, name: `correction ${i}`, token: kept });
+        await guest.request('dropName', { code, token: given });
+      },
       roster: (i) => instructor.request('roster', { students: [], only: i % 2 === 0 }),
       relink: async () => {
         const token = newToken();

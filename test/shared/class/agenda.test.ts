@@ -1,6 +1,6 @@
 /** The agenda of a class: a step brings about what the instructor could do one by one. */
 import { describe, expect, test } from 'vitest';
-import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/base/class.ts';
+import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/whole/types.ts';
 import type { DecisionContext } from '#shared/class/base/decision.ts';
 import { minutesOf, AGENDA_LIMITS, AGENDAS, SLIDES } from '#shared/class/meetings/agenda/agenda.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { attemptsAt, peopleIn, attemptToEvict } from '#shared/class/homework/assignments.ts';
 import { MAX_ASSIGNMENTS, MAX_ATTEMPTS, type AttemptStart } from '#shared/class/homework/homework.ts';
-import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/base/class.ts';
+import type { ClassCommand, ClassEvent, ClassState, ClassDecision } from '#shared/class/whole/types.ts';
 import { decideClass, decideClassInternal, evolveClass, NO_CLASS } from '#shared/class/whole/class.ts';
-import type { ClassDecision } from '#shared/class/base/decision.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/base/class.ts';
-import type { ClassRefusal, DecisionContext, ClassDecision } from '#shared/class/base/decision.ts';
-import { MAX_LESSONS } from '#shared/class/homework/homework.ts';
+import type { ClassCommand, ClassEvent, ClassState, ClassDecision } from '#shared/class/whole/types.ts';
+import type { ClassRefusal, DecisionContext } from '#shared/class/base/decision.ts';
+import { MAX_LESSONS } from '#shared/class/meetings/lessons-part.ts';
 import type { SeatPlace } from '#shared/class/base/people.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
 import type { PollGuess, GroundTruth } from '#shared/class/meetings/polls/polls.ts';

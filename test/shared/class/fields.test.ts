@@ -21,7 +21,7 @@ const DESK = `
   recoverable waitingAccounts lan stalled asks revisit sheets`;
 
 test('every field of ClassState is on the list reviewed for ending a sitting and deleting a student', () => {
-  expect(fieldsOf('shared/class/base/class.ts', 'ClassState')).toEqual(sorted(STATE));
+  expect(fieldsOf('shared/class/whole/types.ts', 'ClassState')).toEqual(sorted(STATE));
 });
 
 test('every field of DashboardView is on the list reviewed for what an assistant may see', () => {
@@ -29,9 +29,9 @@ test('every field of DashboardView is on the list reviewed for what an assistant
 });
 
 test.each([
-  ['ClassCommand', 'classCommands'],
-  ['StudentCommand', 'studentCommands'],
-])('every %s has a schema', (union, list) => {
+  ['ClassCommand', 'classCommands', 'whole'],
+  ['StudentCommand', 'studentCommands', 'meetings'],
+])('every %s has a schema', (union, list, subject) => {
   const types = classSchemas(PROTOCOLS, code)[list].flatMap(({ entries: { type } }) => type.options ?? type.literal);
-  expect([...new Set(types)].sort()).toEqual(unionMembers('shared/class/base/class.ts', union, 'type'));
+  expect([...new Set(types)].sort()).toEqual(unionMembers(`shared/class/${subject}/types.ts`, union, 'type'));
 });

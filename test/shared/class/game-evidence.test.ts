@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { evolvePortfolio } from '#shared/class/evidence/portfolio-part.ts';
+import { evolvePortfolio } from '#shared/class/evidence/portfolio.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { evidenceInGame } from '#shared/class/marks/games/game-evidence.ts';
 import { blockedMoves } from '#shared/class/marks/games/blocked-moves.ts';

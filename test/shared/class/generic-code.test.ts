@@ -12,7 +12,7 @@ const matching = (files, pattern) => files.filter((file) => pattern.test(readFil
 
 test('code that runs any meeting imports no particular kind of step', () => {
   expect(GENERIC).toContain('shared/class/meetings/agenda/agenda-part.ts');
-  expect(matching(GENERIC, /\/steps\/(?!table|step-rules)/)).toEqual([]);
+  expect(matching(GENERIC, /\/steps\/(?!table|step-rules|types)/)).toEqual([]);
 });
 
 test('neither that code nor the host branches on a step’s kind', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { answerEvidence, workIn, type Evidence, type EvidenceEvent } from '#shared/class/evidence/evidence.ts';
-import { evolvePortfolio } from '#shared/class/evidence/portfolio-part.ts';
+import { answerEvidence, workIn, type Evidence, type WorkEvent } from '#shared/class/evidence/evidence.ts';
+import { evolvePortfolio } from '#shared/class/evidence/portfolio.ts';
 import { NO_CLASS } from '#shared/class/whole/class.ts';
 import { marksOf } from '#shared/class/evidence/work-marks.ts';
 import { CONCEPTS, type Concept } from '#shared/protocols/paxos/questions/concepts.ts';
@@ -18,9 +18,9 @@ const many = (concept: Concept, count: number, right: boolean, helped = false): 
   }));
 const marksFor = (...evidence: (readonly Evidence[])[]) =>
   marksOf(PROTOCOLS, { evidence: evidence.flat(), activities: {} });
-const viewAfter = (...events: EvidenceEvent[]) =>
+const viewAfter = (...events: WorkEvent[]) =>
   studentMarksView(PROTOCOLS, { ...NO_CLASS, portfolio: events.reduce(evolvePortfolio, new Map()) }, scope, 's1');
-const stored = (...events: EvidenceEvent[]) => workIn(events.reduce(evolvePortfolio, new Map()), scope).get('s1');
+const stored = (...events: WorkEvent[]) => workIn(events.reduce(evolvePortfolio, new Map()), scope).get('s1');
 
 describe('the understanding mark', () => {
   test('counts only what was asked, and is 0 for a student who did nothing', () => {
@@ -51,7 +51,7 @@ describe('the understanding mark', () => {
 
 test('an unanswered question hides its seed and answer key, and only the first answer to it is recorded', () => {
   const question = generateQuestion('choosing', 'secret');
-  const observed = (option: string | null): EvidenceEvent => ({
+  const observed = (option: string | null): WorkEvent => ({
     type: 'observed',
     scope,
     who: 's1',

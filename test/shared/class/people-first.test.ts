@@ -1,7 +1,7 @@
 /** Nobody shares a seat or watches while a bot has one. */
 import { expect, test } from 'vitest';
 import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
-import { meetingProtocol } from '#shared/class/base/protocol.ts';
+import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
 import { placesIn, seatsIn } from '#shared/class/meetings/rooms/seating.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
 import { Dice } from '#shared/engine/game/dice.ts';

@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { questionSet } from '#shared/class/homework/assignments.ts';
 import { conceptBlueprint, coveringBlueprint } from '#shared/class/evidence/blueprint.ts';
-import type { ClassEvent } from '#shared/class/base/class.ts';
+import type { ClassEvent } from '#shared/class/whole/types.ts';
 import { MARKING_SCHEME } from '#shared/class/evidence/mark-pair.ts';
-import { sittingResultsOf, studentMarksIn } from '#shared/class/marks/scope-marks.ts';
-import { quizAtStep } from '#shared/class/evidence/quiz.ts';
+import { studentMarksIn } from '#shared/class/marks/scope-marks.ts';
+import { sittingResultsOf } from '#shared/class/meetings/sitting-marks.ts';
+import { quizAtStep } from '#shared/class/meetings/ticket/ticket-quiz.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { decideClass, decideClassInternal, decideStudent, NO_CLASS } from '#shared/class/whole/class.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { StudentActivity } from '#shared/class/marks/games/activity-by-person.ts';
-import { assignmentGrade, classGrade, type GradedPoll, type GradedGame } from '#shared/class/marks/single-grade.ts';
+import { assignmentGrade, classGrade, type GradedGame } from '#shared/class/marks/single-grade.ts';
 import type { GuessGrades } from '#shared/class/meetings/polls/polls.ts';
 import type { LessonResult } from '#shared/learning/lessons/result.ts';
 
@@ -9,7 +9,7 @@ const game = (round: number, rest: Partial<StudentActivity> = {}): GradedGame =>
   activity: [{ student: 's1', acted: true, broken: 0, lasted: 60_000, ...rest }],
 });
 const RIGHT: GuessGrades = { chosen: 'right', value: 'right', open: 'right', known: 'right' };
-const ask = (grades: GuessGrades | null, on = false): GradedPoll => ({
+const ask = (grades: GuessGrades | null, on = false) => ({
   on,
   asked: [{ student: 's1' }],
   guesses: [{ student: 's2', grades: RIGHT }, ...(grades === null ? [] : [{ student: 's1', grades }])],

@@ -9,7 +9,7 @@ import { isTeachable } from '#shared/class/base/protocol.ts';
 import { conceptsOf } from '#shared/learning/questions/concepts.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { agendaSchema, STEP_KINDS } from '#shared/class/meetings/steps/table.ts';
-import { upgradeAgenda } from '#shared/class/meetings/agenda/agenda-upgrade.ts';
+import { upgradeAgenda } from '#shared/class/whole/agenda-upgrade.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';

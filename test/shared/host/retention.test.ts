@@ -6,7 +6,7 @@ import { NO_DOWNTIMES } from '#shared/host/base/outages.ts';
 import { deleteExpired } from '#shared/host/retention/sweep.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { ServerStore } from '#shared/host/base/store.ts';
-import type { ClassEvent } from '#shared/class/base/class.ts';
+import type { ClassEvent } from '#shared/class/whole/types.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { retentionAt } from '#shared/host/class/retention-policy.ts';

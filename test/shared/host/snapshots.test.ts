@@ -1,12 +1,14 @@
 /** A class that is opened from a snapshot answers exactly as one that replays its whole log. */
 import { describe, expect, test } from 'vitest';
 import { assignmentIn, worksheetsAt } from '#shared/class/homework/assignments.ts';
-import type { ClassEvent, ClassState } from '#shared/class/base/class.ts';
+import type { ClassEvent, ClassState } from '#shared/class/whole/types.ts';
 import { scopeKey, workIn } from '#shared/class/evidence/evidence.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import { standingsOfStudent } from '#shared/class/marks/standings/meeting-standings.ts';
 import { weekOf } from '#shared/class/marks/standings/weeks.ts';
-import { sittingResultsOf, marksInScope, worksheetScore } from '#shared/class/marks/scope-marks.ts';
+import { marksInScope } from '#shared/class/marks/scope-marks.ts';
+import { sittingResultsOf } from '#shared/class/meetings/sitting-marks.ts';
+import { worksheetScore } from '#shared/class/homework/worksheet-score.ts';
 import { isMap } from '#shared/class/base/collections.ts';
 import { scopesOf } from '#shared/class/marks/shelves.ts';
 import { NO_CLASS } from '#shared/class/whole/class.ts';

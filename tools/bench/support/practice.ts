@@ -1,8 +1,8 @@
 /** One student at homework that goes on until it is mastered. The class decides as on a server, in simulated time. */
 import { applyClassEvents, decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
 import { studentMarksIn } from '#shared/class/marks/scope-marks.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
-import { eventsOf, type ClassDecision } from '#shared/class/base/decision.ts';
+import type { ClassState, ClassDecision } from '#shared/class/whole/types.ts';
+import { eventsOf } from '#shared/class/base/decision.ts';
 import type { PosedClassQuestion, QuizCommand } from '#shared/class/base/questions.ts';
 import { isTeachable } from '#shared/class/base/protocol.ts';
 import { decideWorksheet, worksheetView } from '#shared/class/homework/worksheets.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RecordCommand, RecordView } from '#shared/class/people/records/records.ts';
+  import type { RecordView, RecordCommand } from '#shared/class/people/records/records.ts';
   import { m } from '#messages';
   import PersonName from '#client/game/room/PersonName.svelte';
   import type { ClassModel } from '../../model/class-model.svelte.ts';

@@ -7,7 +7,7 @@
     type GradebookColumn,
     type GradebookRow,
   } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '#shared/class/evidence/mark-pair.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
   import {
     changeAdjustment,
     changesTo,

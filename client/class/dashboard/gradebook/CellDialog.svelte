@@ -1,12 +1,13 @@
 <script lang="ts">
   import { untrack, type ComponentProps } from 'svelte';
-  import { homeworkColumnId, columnTraits } from '#shared/class/marks/gradebook.ts';
+  import { columnTraits } from '#shared/class/marks/gradebook.ts';
+  import { homeworkColumnId } from '#shared/class/base/columns.ts';
   import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
   import { protocolOfLesson } from '#shared/learning/course/lesson-outlines.ts';
   import { isMistakeIn } from '#shared/engine/game/outline.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import NeededConcepts from '../../results/NeededConcepts.svelte';
-  import type { Activity } from '#shared/class/evidence/evidence.ts';
+  import type { Activity } from '#shared/class/base/activities.ts';
   import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
   import ActivityList from '../../results/ActivityList.svelte';
   import CellMarks from '../../results/CellMarks.svelte';

@@ -7,7 +7,7 @@
     type WorkColumn,
     type GradebookRow,
   } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '#shared/class/evidence/mark-pair.ts';
+  import { MARK_KINDS } from '#shared/class/base/columns.ts';
   import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '#messages';

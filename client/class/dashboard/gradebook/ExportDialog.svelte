@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { countedColumns, isFlagged, type Gradebook, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '#shared/class/evidence/mark-pair.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';

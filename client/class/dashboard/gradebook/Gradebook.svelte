@@ -10,7 +10,7 @@
     type GradebookColumn,
     type GradebookRow,
   } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '#shared/class/evidence/mark-pair.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
   import type { Concept } from '#shared/learning/questions/concepts.ts';
   import type { ClassModel, DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '#messages';

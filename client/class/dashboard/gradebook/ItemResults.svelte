@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { homeworkColumnId, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
+  import type { Gradebook, GradebookRow } from '#shared/class/marks/gradebook.ts';
+  import { homeworkColumnId } from '#shared/class/base/columns.ts';
   import { COURSE_ITEMS } from '#shared/learning/course/course.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '#messages';

@@ -34,7 +34,7 @@
 
 <script lang="ts">
   import { columnTraits, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '#shared/class/evidence/mark-pair.ts';
+  import { MARK_KINDS } from '#shared/class/base/columns.ts';
   import type { RecordId } from '#shared/class/base/people.ts';
   import type { MarkChange } from '#shared/class/people/records/mark-history.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { averageOf, cellOf, isCounted, weightedTotalOf, columnTraits } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '#shared/class/evidence/mark-pair.ts';
+  import { MARK_KINDS } from '#shared/class/base/columns.ts';
   import { m } from '#messages';
   import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
   import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';

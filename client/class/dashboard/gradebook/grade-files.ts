@@ -11,7 +11,7 @@ import {
   type GradebookColumn,
   type GradebookRow,
 } from '#shared/class/marks/gradebook.ts';
-import { MARK_KINDS, type MarkKind } from '#shared/class/evidence/mark-pair.ts';
+import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
 import { identifierKey } from '#shared/class/people/roster/roster.ts';
 import { plainKey, withoutNumber } from '#shared/engine/room/names.ts';
 import { escapeFormulas, hasFormula, needsQuotes } from '#shared/files/csv.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { MARK_KINDS, type MarkKind } from '#shared/class/evidence/mark-pair.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
   import { HAS_SIGN_IN } from '#client/platform/browser/base.ts';
   import { m } from '#messages';
   import type { Credential } from '#client/platform/net/credentials.ts';

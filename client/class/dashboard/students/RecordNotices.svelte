@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { RecordCommand, RecordView } from '#shared/class/people/records/records.ts';
+  import type { RecordView, RecordCommand } from '#shared/class/people/records/records.ts';
   import { recall, remember } from '#client/platform/browser/storage.ts';
   import { m } from '#messages';
   import Notice from '#client/game/room/notices/Notice.svelte';

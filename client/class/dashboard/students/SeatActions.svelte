@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ClassCommand } from '#shared/class/base/class.ts';
+  import type { ClassCommand } from '#shared/class/whole/types.ts';
   import { hasSeats } from '#shared/engine/game/outline.ts';
   import type { StudentOfClass } from '#shared/wire/class-view.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { ClassSettings } from '#shared/class/meetings/rooms/rooms-part.ts';
+  import type { ClassSettings } from '#shared/class/meetings/rooms/types.ts';
   import type { LeftoverPolicy } from '#shared/class/base/people.ts';
   import { isSizedToGroup } from '#shared/class/meetings/rooms/seating.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';

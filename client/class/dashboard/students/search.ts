@@ -1,5 +1,5 @@
 /** Helps the instructor to find a record. It only suggests: the server alone decides who is who. */
-import type { RecordCommand, RecordView } from '#shared/class/people/records/records.ts';
+import type { RecordView, RecordCommand } from '#shared/class/people/records/records.ts';
 import { identifiersOf } from '#shared/class/people/roster/roster.ts';
 import { plainKey, withoutNumber } from '#shared/engine/room/names.ts';
 import { m } from '#messages';

@@ -23,7 +23,7 @@
   import DatesDialog from './DatesDialog.svelte';
   import MeetingPage from './MeetingPage.svelte';
   import TermTable from './TermTable.svelte';
-  import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
+  import { homeworkColumnId } from '#shared/class/base/columns.ts';
   import type { DashboardAddress } from '../dashboard-address.ts';
 
   interface Props extends DashboardProps {

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Gradebook } from '#shared/class/marks/gradebook.ts';
-  import { LONGEST_COLUMN_TITLE, type ColumnId } from '#shared/class/evidence/mark-pair.ts';
+  import { LONGEST_COLUMN_TITLE } from '#shared/class/evidence/mark-pair.ts';
+  import type { ColumnId } from '#shared/class/base/columns.ts';
   import type { RecordId } from '#shared/class/base/people.ts';
   import { tidyText } from '#shared/engine/room/names.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassCommand } from '#shared/class/base/class.ts';
+  import type { ClassCommand } from '#shared/class/whole/types.ts';
   import { isOwn } from '#shared/class/base/questions.ts';
   import {
     commonestWrongOption,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { WholeTable } from '#shared/class/meetings/discussion/discussion.ts';
+  import type { WholeTable } from '#shared/class/evidence/teaching.ts';
   import { isOwn, type PosedClassQuestion } from '#shared/class/base/questions.ts';
   import { presenterOf } from '#client/learning/questions/words.ts';
   import { m } from '#messages';

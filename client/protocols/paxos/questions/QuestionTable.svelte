@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { WholeTable } from '#shared/class/meetings/discussion/discussion.ts';
+  import type { WholeTable } from '#shared/class/evidence/teaching.ts';
   import type { PosedQuestion } from '#shared/protocols/paxos/questions/question.ts';
   import { positionTable } from '#shared/protocols/paxos/questions/question-table.ts';
   import type { Table } from '#shared/protocols/paxos/table/table.ts';

@@ -1,48 +1,25 @@
-/** The keys of an instructor's questions: releasing an exit ticket's, and correcting one, which marks everybody's answers again. */
+/** Correcting the key of an instructor's question, which marks everybody's answers again. */
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import { withEntry } from '../../base/collections.ts';
-import { meetingMarks } from '../scope-marks.ts';
-import type { ClassPart } from '../../base/part.ts';
-import type { ClassState, CommandOf, EventOf } from '../../base/class.ts';
-import { done, eventsOf, refuse, type ClassDecision } from '../../base/decision.ts';
-import { scopeKey, workIn, type Correction } from '../../evidence/evidence.ts';
-import type { ColumnId } from '../../evidence/mark-pair.ts';
-import type { Student } from '../../base/people.ts';
+import { meetingMarks } from '../../meetings/sitting-marks.ts';
+import type { OfType } from '../../base/part.ts';
+import { done, eventsOf, refuse } from '../../base/decision.ts';
+import type {
+  MarksDecision,
+  MarksPart,
+  AnswerKeysDeclaration,
+  MarksState,
+  MarksCommand,
+  MarksEvent,
+} from '../types.ts';
+import { scopeKey, workIn } from '../../evidence/evidence.ts';
 import type { StoredStep } from '../../meetings/agenda/agenda.ts';
 import { rightOptions, type KeyedOwn, type OwnQuestion } from '../../base/questions.ts';
-import type { Authorship } from '../../people/team.ts';
 import { correctedOptions, ownQuestionsIn, withCurrentKeys } from './answer-keys.ts';
 import { sittingOf, ticketSittings } from '../../meetings/sittings.ts';
-import { withChangeCounted } from '../../evidence/portfolio-part.ts';
+import { withChangeCounted } from '../../evidence/portfolio.ts';
 
-interface AnswerKeys {
-  state: {
-    readonly keyCorrections?: readonly (Authorship & { readonly column: ColumnId })[];
-    /**
-     * By the meeting's number in the gradebook. `sealed` keys wait until every section has met. A meeting is missing if its
-     * ticket has no questions of the instructor's, or was only answered under a release that showed their keys at once.
-     */
-    readonly ticketKeys?: Readonly<Record<number, 'sealed' | 'released'>>;
-  };
-  commands:
-    /** `seen`: the options that the sender saw counted as right. */
-    | (Correction & { readonly type: 'correct-key'; readonly seen?: readonly string[] })
-    /** Shows students the keys of this meeting's exit ticket, although some may still answer it. */
-    | { readonly type: 'release-keys'; readonly meeting: number };
-  events:
-      /** `understanding`: the new marks of a meeting that has ended, whose answers may no longer be in the state. */
-      | (Correction & { readonly type: 'key-corrected'; readonly understanding?: Readonly<Record<Student, number>> })
-      | { readonly type: 'keys-sealed'; readonly meeting: number }
-      | { readonly type: 'keys-released'; readonly meeting: number };
-}
-
-declare module '../../base/class.ts' {
-  interface DeclaredParts {
-    answerKeys: AnswerKeys;
-  }
-}
-
-export const answerKeysPart: ClassPart<AnswerKeys> = {
+export const answerKeysPart: MarksPart<AnswerKeysDeclaration> = {
   state: {},
   commands: {
     'correct-key'(state, command, { protocols, recalled = state }) {
@@ -54,25 +31,18 @@ export const answerKeysPart: ClassPart<AnswerKeys> = {
       if (decisions.length === 0) return refuse('not-offered');
       return decisions.find(({ ok }) => !ok) ?? done(...decisions.flatMap(eventsOf));
     },
-    'release-keys'({ ticketKeys }, { meeting }) {
-      const keys = ticketKeys?.[meeting];
-      if (keys === undefined) return refuse('not-offered');
-      return keys === 'released' ? done() : done({ type: 'keys-released', meeting });
-    },
   },
   events: {
     'key-corrected': evolveKeys,
-    'keys-sealed': ({ ticketKeys }, { meeting }) => ({ ticketKeys: { ...ticketKeys, [meeting]: 'sealed' } }),
-    'keys-released': ({ ticketKeys }, { meeting }) => ({ ticketKeys: { ...ticketKeys, [meeting]: 'released' } }),
   },
 };
 
 function correctStoredKey(
   protocols: Outlined,
-  state: ClassState,
-  { seen, ...command }: CommandOf<'correct-key'>,
-  recalled: ClassState,
-): ClassDecision {
+  state: MarksState,
+  { seen, ...command }: OfType<MarksCommand, 'correct-key'>,
+  recalled: MarksState,
+): MarksDecision {
   const question = ownQuestionsIn(state, command)[command.question];
   if (question?.options.some(({ id }) => id === command.key) !== true) return refuse('not-offered');
   if (correctedOptions(question, command).join() === rightOptions(question).join()) return done();
@@ -88,7 +58,7 @@ function correctStoredKey(
   return done({ ...event, understanding: Object.fromEntries(marks) });
 }
 
-function evolveKeys(state: ClassState, event: EventOf<'key-corrected'>): ClassState {
+function evolveKeys(state: MarksState, event: OfType<MarksEvent, 'key-corrected'>): MarksState {
   const before = ownQuestionsIn(state, event);
   const question = before[event.question];
   if (question === undefined) return state;
@@ -105,11 +75,11 @@ function evolveKeys(state: ClassState, event: EventOf<'key-corrected'>): ClassSt
 }
 
 function rekeyTicket(
-  state: ClassState,
-  { meeting, key, understanding = {} }: Extract<EventOf<'key-corrected'>, { meeting: number }>,
+  state: MarksState,
+  { meeting, key, understanding = {} }: Extract<OfType<MarksEvent, 'key-corrected'>, { meeting: number }>,
   question: KeyedOwn,
   questions: readonly KeyedOwn[],
-): Pick<ClassState, 'term' | 'plan' | 'plans' | 'planEdits'> {
+): Pick<MarksState, 'term' | 'plan' | 'plans' | 'planEdits'> {
   const { term, plan, plans } = state;
   const ticketQuestions = { ...term.ticketQuestions, [meeting]: questions };
   const ended = term.ended.map((one, i) => {

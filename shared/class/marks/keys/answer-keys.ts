@@ -1,9 +1,11 @@
 /** The keys of an instructor's questions in exit tickets and homework, which may have been corrected. */
 import { withEntry } from '../../base/collections.ts';
-import { scopeKey, workIn, type Correction, type Evidence, type Scope } from '../../evidence/evidence.ts';
+import { scopeKey, workIn, type Correction, type Evidence } from '../../evidence/evidence.ts';
+import type { Scope } from '../../base/activities.ts';
 import { rightOptions, type KeyedOwn } from '../../base/questions.ts';
-import type { ClassState } from '../../base/class.ts';
 import { sittingOf } from '../../meetings/sittings.ts';
+import type { MarksState } from '../types.ts';
+import { ownQuestionsOf } from '../../homework/assignments.ts';
 
 /** The options that count as right after a correction, beginning with the key. */
 export function correctedOptions(
@@ -14,13 +16,13 @@ export function correctedOptions(
 }
 
 /** The instructor's questions in a homework, or in a meeting's ticket once somebody has begun it. */
-export function ownQuestionsIn(state: ClassState, scope: Scope): readonly KeyedOwn[] {
-  if ('meeting' in scope) return state.term.ticketQuestions[scope.meeting] ?? [];
-  const assignment = state.assignments[scope.assignment - 1];
-  return assignment !== undefined && 'task' in assignment ? (assignment.questions ?? []) : [];
+export function ownQuestionsIn(state: MarksState, scope: Scope): readonly KeyedOwn[] {
+  return 'meeting' in scope
+    ? (state.term.ticketQuestions[scope.meeting] ?? [])
+    : ownQuestionsOf(state, scope.assignment);
 }
 
-export function correctionsIn(state: ClassState): Readonly<Record<number, number>> {
+export function correctionsIn(state: MarksState): Readonly<Record<number, number>> {
   const counts = Object.entries(state.term.ticketQuestions).map(
     ([sitting, questions]) =>
       [
@@ -32,7 +34,7 @@ export function correctionsIn(state: ClassState): Readonly<Record<number, number
 }
 
 /** Marks a scope's answers by the keys as they are now. A shelf may have been written before one was corrected. */
-export function withCurrentKeys(state: ClassState, scope: Scope): ClassState {
+export function withCurrentKeys<State extends MarksState>(state: State, scope: Scope): State {
   if (ownQuestionsIn(state, scope).length === 0) return state;
   const work = [...workIn(state.portfolio, scope)].map(
     ([who, own]) => [who, { ...own, evidence: markedByCurrentKeys(state, scope, own.evidence) }] as const,
@@ -41,7 +43,7 @@ export function withCurrentKeys(state: ClassState, scope: Scope): ClassState {
 }
 
 export function markedByCurrentKeys(
-  state: ClassState,
+  state: MarksState,
   scope: Scope,
   evidence: readonly Evidence[],
 ): readonly Evidence[] {

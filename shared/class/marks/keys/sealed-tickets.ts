@@ -3,7 +3,6 @@
  * Everybody gets the same questions, so one set of answers under a made-up name would otherwise give the whole class 100.
  */
 import type { Outlined } from '#shared/engine/game/outline.ts';
-import type { ClassState } from '../../base/class.ts';
 import { isOwnAnswer } from '../../evidence/evidence.ts';
 import type { Marks } from '../../evidence/mark-pair.ts';
 import type { Section } from '../../base/sections.ts';
@@ -11,21 +10,22 @@ import { sittingOf, sittingsOf } from '../../meetings/sittings.ts';
 import { markedWork } from '../../meetings/participation/turnout.ts';
 import type { Register } from '../../people/records/records.ts';
 import { sectionsIn } from '../../people/sections.ts';
-import { meetingMarks } from '../scope-marks.ts';
+import { meetingMarks } from '../../meetings/sitting-marks.ts';
+import type { MarksState } from '../types.ts';
 
 /** Whether a meeting's keys still wait for the class. `meeting` is its number in the gradebook. */
-export function isTicketSealed(state: ClassState, register: Register, meeting: number): boolean {
+export function isTicketSealed(state: MarksState, register: Register, meeting: number): boolean {
   return state.ticketKeys?.[meeting] === 'sealed' && !hasEverySectionMet(state, sectionsIn(state, register), meeting);
 }
 
-export function sealedMeetings(state: ClassState, register: Register): readonly number[] {
+export function sealedMeetings(state: MarksState, register: Register): readonly number[] {
   return Object.keys(state.ticketKeys ?? {})
     .map(Number)
     .filter((meeting) => isTicketSealed(state, register, meeting));
 }
 
 /** A sitting counts only once it has ended. Students can still answer in the wrap-up, and Back reopens the ticket. */
-function hasEverySectionMet(state: ClassState, sections: readonly Section[], meeting: number): boolean {
+function hasEverySectionMet(state: MarksState, sections: readonly Section[], meeting: number): boolean {
   const { term } = state;
   const hasTicket = (sitting: number): boolean => sitting in term.ticketSizes;
   const held = sittingsOf(state, meeting).filter(
@@ -39,7 +39,7 @@ function hasEverySectionMet(state: ClassState, sections: readonly Section[], mee
 }
 
 /** A student's marks in a sitting whose ticket is sealed. They are the same whichever of the instructor's options were picked. */
-export function sealedMarks(protocols: Outlined, state: ClassState, sitting: number, who: string): Marks {
+export function sealedMarks(protocols: Outlined, state: MarksState, sitting: number, who: string): Marks {
   const work = markedWork(state, { meeting: sitting }, who);
   const evidence = work.evidence.map((one) => (isOwnAnswer(one) ? { ...one, concept: null, right: false } : one));
   return { ...meetingMarks(protocols, state, sitting, { ...work, evidence }), understanding: 0, sealed: true };

@@ -9,9 +9,9 @@ import {
   type Work,
   type StepActivity,
 } from '../../evidence/evidence.ts';
-import type { ClassState } from '../../base/class.ts';
 import { conceptsNeedingWork, isMissed, type Standings } from '../../evidence/standing.ts';
 import { currentTraits } from '../../meetings/agenda/step-traits.ts';
+import type { MarksState } from '../types.ts';
 
 /** Every student is credited with this many right attempts, so that two misses in two rank below nine in ten. */
 const BENEFIT_OF_DOUBT = 3;
@@ -54,7 +54,7 @@ export interface TicketStatus {
   readonly isDue: boolean;
 }
 
-export function ticketStatusOf({ term, meeting, plan }: ClassState): TicketStatus {
+export function ticketStatusOf({ term, meeting, plan }: MarksState): TicketStatus {
   const counted = term.counted?.[meeting];
   const counts = counted === undefined || counted.ticket === true;
   return { size: term.ticketSizes[meeting] ?? 0, isDue: counts && currentTraits(plan).ticket !== 'open' };

@@ -2,8 +2,8 @@
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import type { Concept } from '#shared/learning/questions/concepts.ts';
 import { memo } from '../../base/collections.ts';
-import type { ClassState } from '../../base/class.ts';
-import { isOwnAnswer, NO_WORK, scopeKey, workIn, type Scope } from '../../evidence/evidence.ts';
+import { isOwnAnswer, NO_WORK, scopeKey, workIn } from '../../evidence/evidence.ts';
+import type { Scope } from '../../base/activities.ts';
 import { contentsOf, ownTask, requiredStreakOf } from '../../homework/homework.ts';
 import type { RecordId } from '../../base/people.ts';
 import type { Section } from '../../base/sections.ts';
@@ -27,26 +27,27 @@ import { isSealed } from '../homework-deadlines.ts';
 import { scopesOfWeek, weekOf, type Week } from './weeks.ts';
 import { classNeeds } from './class-needs.ts';
 import { joinedAfterMeeting } from '../joining.ts';
-import { hasTry } from '../whose-work/counted-try.ts';
+import { hasTry } from '../whose-work/begun-tries.ts';
 import { countedWorkIn } from '../whose-work/counted-work.ts';
+import type { MarksState } from '../types.ts';
 
 /** A week of a class, as somebody may see it. */
 export interface WeekInView {
   readonly protocols: Outlined;
   /** To tell what is understood, it must include the week's shelved work. Needs show without that. */
-  readonly state: ClassState;
+  readonly state: MarksState;
   readonly week: Week;
   /** The keys of the scopes whose answers to an instructor's questions are left out. */
   readonly sealed?: readonly string[];
 }
 
 /** The week of the meeting that is on, or that comes next. */
-export function currentWeek(protocols: Outlined, state: ClassState): WeekInView {
+export function currentWeek(protocols: Outlined, state: MarksState): WeekInView {
   return { protocols, state, week: weekOf(state, { meeting: sittingOf(state).meeting }) };
 }
 
 /** The scopes with sealed questions. A standing that counted the answers would tell a student which were wrong. */
-export function sealedScopes(state: ClassState, register: Register, now: number): readonly string[] {
+export function sealedScopes(state: MarksState, register: Register, now: number): readonly string[] {
   const meetings = sealedMeetings(state, register).flatMap((meeting) => storedScopes(state, { meeting }));
   const homework = state.assignments.map((_, i) => ({ assignment: i + 1 }));
   return [...meetings, ...homework.filter(({ assignment }) => isSealed(state, register, assignment, now))].map(
@@ -80,7 +81,7 @@ export function standingsIn(
 const REVISIT = memo<readonly Concept[]>();
 
 /** What the last meeting and its homework have left to revisit. Empty once this one has begun. */
-export function revisitedConcepts(protocols: Outlined, state: ClassState, register: Register): readonly Concept[] {
+export function revisitedConcepts(protocols: Outlined, state: MarksState, register: Register): readonly Concept[] {
   const { meeting, section } = sittingOf(state);
   if (state.plan.since !== null || meeting === 1) return [];
   return REVISIT([pastOf(currentWeek(protocols, state)), register, state.sections, section], () => {
@@ -182,7 +183,7 @@ function stageOf({ state, sealed }: WeekInView, scope: Scope, who: string): Stag
   };
 }
 
-function masteredBy(state: ClassState, number: number, pseudonyms: readonly string[]): readonly Concept[] {
+function masteredBy(state: MarksState, number: number, pseudonyms: readonly string[]): readonly Concept[] {
   const assignment = assignmentIn(state, number);
   if (assignment === null || !('task' in assignment)) return [];
   const inARow = requiredStreakOf(assignment.task);

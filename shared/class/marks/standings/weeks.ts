@@ -1,9 +1,9 @@
 /** A week is a meeting with the homework that follows it. Week 0 has the homework from before the first meeting. */
 import { memo } from '../../base/collections.ts';
-import type { ClassState } from '../../base/class.ts';
-import type { Scope } from '../../evidence/evidence.ts';
+import type { Scope } from '../../base/activities.ts';
 import { assignmentIn, attemptsAt, worksheetsAt } from '../../homework/assignments.ts';
 import { meetingSummaries, positionIn } from '../../meetings/meeting-list.ts';
+import type { MarksState } from '../types.ts';
 
 export interface Week {
   readonly meeting: number;
@@ -16,7 +16,7 @@ const FOLLOWED = memo<readonly number[]>();
 const WEEKS = memo<Map<number, Week>>();
 
 /** A meeting and its homework have the same week, and so the same standings. It stays the same object while it is unchanged. */
-export function weekOf(state: ClassState, scope: Scope): Week {
+export function weekOf(state: MarksState, scope: Scope): Week {
   const { assignments, worksheets, attempts, term, sittings, labels, upcoming } = state;
   const followed = FOLLOWED([assignments, worksheets, attempts, term, sittings, labels, upcoming], () =>
     meetingsFollowed(state),
@@ -35,7 +35,7 @@ export function weekOf(state: ClassState, scope: Scope): Week {
 }
 
 /** The meeting that each homework follows: the one that it is filed under, or else the last before work on it began. */
-function meetingsFollowed(state: ClassState): readonly number[] {
+function meetingsFollowed(state: MarksState): readonly number[] {
   const meetings = meetingSummaries(state);
   return state.assignments.map((_, i) => {
     const filed = positionIn(meetings, assignmentIn(state, i + 1)?.meeting);

@@ -1,9 +1,9 @@
 /** The cells that somebody must look at: those with two tries, or with work that a student has put in doubt. */
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import { grouped, memo } from '../../base/collections.ts';
-import type { ClassState } from '../../base/class.ts';
-import { scopeKey, workIn, type Scope } from '../../evidence/evidence.ts';
-import type { ColumnId } from '../../evidence/mark-pair.ts';
+import { scopeKey, workIn } from '../../evidence/evidence.ts';
+import type { Scope } from '../../base/activities.ts';
+import { columnOfScope, type ColumnId } from '../../base/columns.ts';
 import type { RecordId } from '../../base/people.ts';
 import { assignmentIn } from '../../homework/assignments.ts';
 import { lastMeeting, sittingsOf, ticketSittings } from '../../meetings/sittings.ts';
@@ -22,9 +22,12 @@ import {
 import type { Conflict, ConflictEntry } from '../gradebook.ts';
 import { countedHomework, workInTime } from './homework-work.ts';
 import { countedVisit, visitsOf } from './meeting-work.ts';
-import { studentMarksIn, worksheetScore } from '../scope-marks.ts';
-import type { HeldSitting } from '../sitting-marks.ts';
-import { columnOfScope, hasTry, settlementOf, startOfTry, ticketAnswersIn } from './counted-try.ts';
+import { studentMarksIn } from '../scope-marks.ts';
+import { worksheetScore } from '../../homework/worksheet-score.ts';
+import type { HeldSitting } from '../meeting-column.ts';
+import { settlementOf, startOfTry } from '../../evidence/counted-try.ts';
+import { hasTry, ticketAnswersIn } from './begun-tries.ts';
+import type { MarksState } from '../types.ts';
 
 export interface CellInConflict {
   readonly scope: Scope;
@@ -35,14 +38,14 @@ export interface CellInConflict {
   readonly isFlagged: boolean;
 }
 
-function gradebookScopes(state: ClassState): readonly Scope[] {
+function gradebookScopes(state: MarksState): readonly Scope[] {
   return [
     ...Array.from({ length: lastMeeting(state) }, (_, i) => ({ meeting: i + 1 })),
     ...state.assignments.flatMap(({ gone }, i) => (gone ? [] : { assignment: i + 1 })),
   ];
 }
 
-function hasWorkIn(state: ClassState, scope: Scope, who: string): boolean {
+function hasWorkIn(state: MarksState, scope: Scope, who: string): boolean {
   const isActive = (stored: Scope): boolean =>
     Object.values(workIn(state.portfolio, stored).get(who)?.activities ?? {}).includes(true);
   if ('assignment' in scope) return isActive(scope);
@@ -54,7 +57,7 @@ function hasWorkIn(state: ClassState, scope: Scope, who: string): boolean {
 
 const CONFLICTS = memo<readonly CellInConflict[]>();
 
-export function conflictsOf(state: ClassState, record: StudentRecord): readonly CellInConflict[] {
+export function conflictsOf(state: MarksState, record: StudentRecord): readonly CellInConflict[] {
   const doubted = record.parts.flatMap(({ doubt, pseudonyms }) => (doubt ? pseudonyms : []));
   const kinds = record.pseudonyms.map((who) => who[0]);
   if (doubted.length === 0 && new Set(kinds).size === kinds.length) return [];
@@ -64,7 +67,7 @@ export function conflictsOf(state: ClassState, record: StudentRecord): readonly 
   );
 }
 
-function conflictIn(stored: ClassState, scope: Scope, record: StudentRecord, doubted: readonly string[]) {
+function conflictIn(stored: MarksState, scope: Scope, record: StudentRecord, doubted: readonly string[]) {
   const { state, people } =
     'assignment' in scope
       ? workInTime(stored, scope.assignment, record)
@@ -86,7 +89,7 @@ export interface FlaggedCell {
   readonly column: ColumnId;
 }
 
-export function flaggedCells(state: ClassState, register: Register, nameOf: NameOf): readonly FlaggedCell[] {
+export function flaggedCells(state: MarksState, register: Register, nameOf: NameOf): readonly FlaggedCell[] {
   return recordsIn(register).flatMap((record) =>
     conflictsOf(state, record).flatMap(({ column, isFlagged }) =>
       isFlagged ? { record: record.id, name: nameIn(record, nameOf), column } : [],
@@ -97,7 +100,7 @@ export function flaggedCells(state: ClassState, register: Register, nameOf: Name
 /** `sittings`: all that have been held. */
 export function conflictView(
   protocols: Outlined,
-  state: ClassState,
+  state: MarksState,
   sittings: readonly HeldSitting[],
   record: StudentRecord,
   { scope, tries, entries, isFlagged }: CellInConflict,
@@ -130,7 +133,7 @@ export function conflictView(
 
 type Progress = Pick<ConflictEntry, 'done' | 'size' | 'marks'>;
 
-function ticketOf(state: ClassState, sittings: readonly HeldSitting[], record: StudentRecord, who: string): Progress {
+function ticketOf(state: MarksState, sittings: readonly HeldSitting[], record: StudentRecord, who: string): Progress {
   const visit = visitsOf(sittings, record).find((one) => one.who === who);
   if (visit === undefined) return { marks: null };
   const { marks, sitting } = visit;
@@ -140,7 +143,7 @@ function ticketOf(state: ClassState, sittings: readonly HeldSitting[], record: S
 
 function homeworkOf(
   protocols: Outlined,
-  stored: ClassState,
+  stored: MarksState,
   assignment: number,
   record: StudentRecord,
   who: string,
@@ -153,7 +156,7 @@ function homeworkOf(
   return { marks: { participation, understanding }, ...(score && { done: score.done, size: score.size }) };
 }
 
-export function deviceViews(state: ClassState, record: StudentRecord): readonly DeviceView[] {
+export function deviceViews(state: MarksState, record: StudentRecord): readonly DeviceView[] {
   const used = record.parts.filter(({ pseudonyms }) => pseudonyms.length > 0);
   const scopes = gradebookScopes(state);
   return [...grouped(used, (part) => [holderOf(part)]).values()].map((parts) => {

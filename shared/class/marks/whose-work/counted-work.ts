@@ -1,17 +1,19 @@
 /** The work behind a student's cell, in the form that the explanations of marks read: that of one pseudonym in one stored scope. */
 import type { Outlined } from '#shared/engine/game/outline.ts';
-import { type ClassState, type EventOf } from '../../base/class.ts';
-import { workIn, type Scope } from '../../evidence/evidence.ts';
+import { workIn } from '../../evidence/evidence.ts';
+import type { Scope } from '../../base/activities.ts';
 import type { Section } from '../../base/sections.ts';
 import type { StudentRecord } from '../../people/records/records.ts';
 import { countedHomework } from './homework-work.ts';
 import { countedVisit, visitsOf, withPooledWork } from './meeting-work.ts';
-import { heldSittings, missedSitting } from '../sitting-marks.ts';
+import { heldSittings, missedSitting } from '../meeting-column.ts';
 import { excuseFor } from '../activities.ts';
+import type { MarksState, MarksEvent } from '../types.ts';
+import type { OfType } from '../../base/part.ts';
 
 export interface CountedWork {
   /** In this state, `who` has all the student's work that counts. */
-  readonly state: ClassState;
+  readonly state: MarksState;
   readonly scope: Scope;
   /** Undefined if the student has no work. */
   readonly who: string | undefined;
@@ -20,7 +22,7 @@ export interface CountedWork {
 /** For a meeting or a homework of the gradebook, a function from a student to their work. `state` must include shelved work. */
 export function countedWorkIn(
   protocols: Outlined,
-  state: ClassState,
+  state: MarksState,
   scope: Scope,
 ): (record: StudentRecord, section: Section | null) => CountedWork {
   if ('assignment' in scope)
@@ -52,16 +54,16 @@ export function countedWorkIn(
  */
 export function excusesFor(
   protocols: Outlined,
-  state: ClassState,
+  state: MarksState,
   record: StudentRecord,
-  { meeting, activity, on }: Pick<EventOf<'excused'>, 'meeting' | 'activity' | 'on'>,
-): readonly EventOf<'excused'>[] | null {
+  { meeting, activity, on }: Pick<OfType<MarksEvent, 'excused'>, 'meeting' | 'activity' | 'on'>,
+): readonly OfType<MarksEvent, 'excused'>[] | null {
   const sittings = heldSittings(protocols, state).filter((one) => one.meeting === meeting);
   if (countedVisit(state, sittings, record)?.pooled?.activities[activity] === true) return null;
   const events = visitsOf(sittings, record).flatMap(
     ({ who, sitting }) => excuseFor(state, { meeting: sitting.number, who, activity, on }) ?? [],
   );
-  const isNew = ({ meeting: sitting, who }: EventOf<'excused'>): boolean =>
+  const isNew = ({ meeting: sitting, who }: OfType<MarksEvent, 'excused'>): boolean =>
     (workIn(state.portfolio, { meeting: sitting }).get(who)?.excused?.[activity] ?? false) !== on;
   return events.length === 0 ? null : events.filter(isNew);
 }

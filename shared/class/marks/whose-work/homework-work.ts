@@ -2,7 +2,6 @@
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import type { Concept } from '#shared/learning/questions/concepts.ts';
 import { withEntry } from '../../base/collections.ts';
-import type { ClassState } from '../../base/class.ts';
 import { hasEvidence, NO_WORK, scopeKey, workIn, type Work } from '../../evidence/evidence.ts';
 import { contentsOf, ownTask, requiredStreakOf, type Task, type Worksheet } from '../../homework/homework.ts';
 import { masteryOf } from '../../evidence/mastery.ts';
@@ -11,20 +10,21 @@ import { assignmentIn, givenSheets, practiceFor } from '../../homework/assignmen
 import { overdueOf, withoutLateWork } from '../../homework/overdue.ts';
 import type { StudentRecord } from '../../people/records/records.ts';
 import { extensionOf } from '../homework-deadlines.ts';
-import { participationOf } from '../../evidence/work-marks.ts';
-import { hasMarksIn, worksheetScore } from '../scope-marks.ts';
-import { countedTry, hasTry } from './counted-try.ts';
+import { hasMarksIn } from '../scope-marks.ts';
+import { worksheetScore } from '../../homework/worksheet-score.ts';
+import { leadingPerson } from '../../homework/persons.ts';
+import type { MarksState } from '../types.ts';
 
 export interface CountedHomework {
   /** In this state, `who` has all the student's work that counts. It is the given state if nothing had to be added or left out. */
-  readonly state: ClassState;
+  readonly state: MarksState;
   /** Undefined if the student hasn't begun. */
   readonly who: Person | undefined;
   readonly isFinished: boolean;
 }
 
 /** The state without the student's late work, and those of their pseudonyms that have work in it. */
-export function workInTime(stored: ClassState, assignment: number, record: StudentRecord) {
+export function workInTime(stored: MarksState, assignment: number, record: StudentRecord) {
   // An unknown device is shown all its work, or it would learn whether there is an extension.
   const extension = record.isUnknown ? Infinity : extensionOf(record, assignment);
   const state = record.pseudonyms.reduce((now, person) => {
@@ -37,7 +37,7 @@ export function workInTime(stored: ClassState, assignment: number, record: Stude
 }
 
 /** The pseudonyms whose work release 0.3.0 ignored. It counted only the first with any evidence, and its marks stand. */
-function ignoredEarlier(state: ClassState, assignment: number, { parts }: StudentRecord, begun: readonly Person[]) {
+function ignoredEarlier(state: MarksState, assignment: number, { parts }: StudentRecord, begun: readonly Person[]) {
   return parts.flatMap(({ pseudonyms }) => {
     const own = begun.filter((who) => pseudonyms.includes(who));
     const counted = own.find((who) => hasEvidence(workIn(state.portfolio, { assignment }).get(who))) ?? own[0];
@@ -47,7 +47,7 @@ function ignoredEarlier(state: ClassState, assignment: number, { parts }: Studen
 
 export function countedHomework(
   protocols: Outlined,
-  stored: ClassState,
+  stored: MarksState,
   assignment: number,
   record: StudentRecord,
 ): CountedHomework {
@@ -62,7 +62,7 @@ export function countedHomework(
   const isMastery = task !== null && requiredStreakOf(task) !== undefined;
   if (people.length === 1 && !(isMastery && terms?.practice)) return { state, who, isFinished: hasFinished(who) };
 
-  const withOwn = (work: Work, sheet: Worksheet | undefined): ClassState => ({
+  const withOwn = (work: Work, sheet: Worksheet | undefined): MarksState => ({
     ...state,
     portfolio: withEntry(
       state.portfolio,
@@ -86,33 +86,10 @@ export function countedHomework(
   return { state: withOwn({ ...work, activities: { ...work.activities, ...activities } }, sheet), who, isFinished };
 }
 
-/** The pseudonym whose try counts. If there is no try, it is the one that has got furthest. */
-export function leadingPerson(
-  protocols: Outlined,
-  state: ClassState,
-  assignment: number,
-  record: StudentRecord,
-  people: readonly Person[],
-): Person | undefined {
-  if (people.length < 2) return people[0];
-  const scope = { assignment };
-  const terms = assignmentIn(state, assignment);
-  const progress = (who: Person): number => {
-    const sheet = state.worksheets.get(assignment)?.get(who);
-    if (!sheet || !terms || !('task' in terms))
-      return participationOf(workIn(state.portfolio, scope).get(who) ?? NO_WORK).participation;
-    const { done, size } = worksheetScore(protocols, state, terms.task, sheet);
-    // Each mistake lengthens homework that goes on until it is mastered.
-    return requiredStreakOf(terms.task) === undefined ? done : done - size;
-  };
-  const tries = people.filter((who) => hasTry(state, scope, who));
-  return countedTry(state, scope, record, tries, progress) ?? people.toSorted((a, b) => progress(b) - progress(a))[0];
-}
-
 type Concepts = readonly Concept[] | undefined;
 
 /** Merged students may have been given different concepts. Those of an unknown device count only if the student has none. */
-function conceptsToMaster(state: ClassState, assignment: number, record: StudentRecord, own: Worksheet): Concepts[] {
+function conceptsToMaster(state: MarksState, assignment: number, record: StudentRecord, own: Worksheet): Concepts[] {
   const practice = practiceFor(state, assignment, record);
   const given = [
     ...givenSheets(state, assignment, record).map(({ concepts }) => concepts),

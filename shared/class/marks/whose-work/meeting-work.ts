@@ -1,8 +1,8 @@
 /** What counts in a meeting for a student with several pseudonyms: one try at the exit ticket, and whatever any of them took part in. */
 import { grouped, memo, withEntry } from '../../base/collections.ts';
-import type { ClassState } from '../../base/class.ts';
 import type { Votes } from '../../meetings/discussion/discussion.ts';
-import { NO_WORK, scopeKey, workIn, type Activity, type Work } from '../../evidence/evidence.ts';
+import { NO_WORK, scopeKey, workIn, type Work } from '../../evidence/evidence.ts';
+import type { Activity } from '../../base/activities.ts';
 import type { MarkPair } from '../../evidence/mark-pair.ts';
 import type { Student } from '../../base/people.ts';
 import type { TicketHolder } from '../../evidence/tries.ts';
@@ -12,8 +12,10 @@ import type { Device } from '../../people/devices/devices.ts';
 import { partIn, partWith, recordOf, type Register, type StudentRecord } from '../../people/records/records.ts';
 import { markedActivities } from '../activities.ts';
 import { participationOf } from '../../evidence/work-marks.ts';
-import type { HeldSitting } from '../sitting-marks.ts';
-import { countedTry, hasTry, ticketAnswersIn } from './counted-try.ts';
+import type { HeldSitting } from '../meeting-column.ts';
+import { countedTry } from '../../evidence/counted-try.ts';
+import { hasTry, ticketAnswersIn } from './begun-tries.ts';
+import type { MarksState } from '../types.ts';
 
 /** A pseudonym's part in a meeting. */
 export interface Visit {
@@ -48,7 +50,7 @@ const mostActive = (visits: readonly Visit[]): Visit | undefined =>
 
 /** Undefined if the student has no marks in any of these sittings. */
 export function countedVisit(
-  state: ClassState,
+  state: MarksState,
   sittings: readonly HeldSitting[],
   record: StudentRecord,
 ): CountedVisit | undefined {
@@ -87,7 +89,7 @@ function progressOf(visit: Visit): number {
  * left out, so an idle device lowers nothing.
  */
 function pooledActivities(
-  state: ClassState,
+  state: MarksState,
   visits: readonly { readonly who: Student; readonly sitting: number }[],
   pseudonyms: readonly string[],
 ): Work {
@@ -116,10 +118,10 @@ function credited(own: Work, others: readonly Work[]): Work {
 
 /** The state in which `who` has the student's work in this sitting, so that whatever explains a pseudonym's marks explains theirs. */
 export function withPooledWork(
-  state: ClassState,
+  state: MarksState,
   { sitting, who, pooled }: { readonly sitting: number; readonly who: Student; readonly pooled: Work },
   pseudonyms: readonly string[],
-): ClassState {
+): MarksState {
   const { term, portfolio } = state;
   const scope = { meeting: sitting };
   const everyone = workIn(portfolio, scope);
@@ -143,7 +145,7 @@ export function withPooledWork(
 }
 
 /** The same for the current sitting, with the work of all these pseudonyms. */
-export function withCurrentWork(state: ClassState, who: Student, pseudonyms: readonly string[]): ClassState {
+export function withCurrentWork(state: MarksState, who: Student, pseudonyms: readonly string[]): MarksState {
   const sitting = state.meeting;
   const everyone = workIn(state.portfolio, { meeting: sitting });
   const visits = pseudonyms.filter((one) => everyone.has(one)).map((one) => ({ who: one, sitting }));
@@ -152,19 +154,19 @@ export function withCurrentWork(state: ClassState, who: Student, pseudonyms: rea
 }
 
 /** The pseudonym whose try at this meeting's exit ticket counts, among the record's. Undefined if it has none. */
-export function ticketHolderIn(state: ClassState, record: StudentRecord): Student | undefined {
+export function ticketHolderIn(state: MarksState, record: StudentRecord): Student | undefined {
   const scope = { meeting: sittingOf(state).meeting };
   const tries = record.pseudonyms.filter((who) => who.startsWith('s') && hasTry(state, scope, who));
   return countedTry(state, scope, record, tries, (who) => ticketAnswersIn(state, state.meeting, who));
 }
 
 /** The pseudonym under which a device answers the exit ticket: that of a try which it may continue, or else its own. */
-export function ticketHolderFor(state: ClassState, { held }: Pick<Device, 'held'>, student: Student): Student {
+export function ticketHolderFor(state: MarksState, { held }: Pick<Device, 'held'>, student: Student): Student {
   return ticketHolderIn(state, held) ?? student;
 }
 
 /** The student's work in the current sitting: the try that counts, and the rest of what any of their devices did. */
-export function currentWorkOf(state: ClassState, record: StudentRecord): Work | undefined {
+export function currentWorkOf(state: MarksState, record: StudentRecord): Work | undefined {
   const scope = { meeting: state.meeting };
   const pseudonyms = record.pseudonyms.filter((who) => workIn(state.portfolio, scope).has(who));
   const [first = ''] = pseudonyms;
@@ -175,7 +177,7 @@ export function currentWorkOf(state: ClassState, record: StudentRecord): Work | 
 const HOLDERS = memo<readonly TicketHolder[]>();
 
 /** One for each student in the meeting. Until they have a try, it is their latest device to arrive. */
-export function ticketHolders(state: ClassState, register: Register): readonly TicketHolder[] {
+export function ticketHolders(state: MarksState, register: Register): readonly TicketHolder[] {
   return HOLDERS([state.students, register, state.tries], () => {
     const ownerOf = (who: Student) => [recordOf(register, who) ?? who];
     const begun = state.tries?.get(scopeKey({ meeting: sittingOf(state).meeting }))?.keys() ?? [];
@@ -189,10 +191,10 @@ export function ticketHolders(state: ClassState, register: Register): readonly T
 }
 
 const ONE_EACH = memo<Votes>();
-const WITH_VOTES = memo<ClassState>();
+const WITH_VOTES = memo<MarksState>();
 
 /** The state with one vote for each student in each round of this sitting: their last known device's to vote, or else the last's. */
-export function withCountedVotes(state: ClassState, register: Register): ClassState {
+export function withCountedVotes<State extends MarksState>(state: State, register: Register): State {
   const isKnown = ([who]: readonly [Student, string]): boolean => !partWith(register, who)?.unknown;
   const oneEach = (votes: Votes): Votes =>
     ONE_EACH([votes, register], () => {
@@ -201,10 +203,11 @@ export function withCountedVotes(state: ClassState, register: Register): ClassSt
         [...byStudent.values()].flatMap((own) => (own.some(isKnown) ? own.filter(isKnown) : own).slice(-1)),
       );
     });
-  return WITH_VOTES([state, register], () => ({
+  const counted = WITH_VOTES([state, register], () => ({
     ...state,
     discussions: state.discussions.map((one) =>
       one.meeting === state.meeting ? { ...one, first: oneEach(one.first), second: oneEach(one.second) } : one,
     ),
   }));
+  return counted as State;
 }

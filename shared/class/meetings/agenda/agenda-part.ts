@@ -2,28 +2,28 @@
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { hasLastedEnough } from '../participation/counting.ts';
-import type { ClassPart, Deciding } from '../../base/part.ts';
-import type { ClassEvent, ClassState, CommandOf, EventOf } from '../../base/class.ts';
-import { done, eventsOf, refuse, type ClassDecision } from '../../base/decision.ts';
+import type { OfType } from '../../base/part.ts';
+import type {
+  MeetingsContext,
+  MeetingsDecision,
+  MeetingsPart,
+  MeetingsState,
+  MeetingsEvent,
+  MeetingsCommand,
+} from '../types.ts';
+import { done, eventsOf, refuse } from '../../base/decision.ts';
 import { workIn } from '../../evidence/evidence.ts';
-import { chosenScheme, type SchemeChoice, type SchemeField } from '../../evidence/mark-pair.ts';
-import type { MeetingKey } from '../meeting.ts';
+import { chosenScheme, type SchemeField } from '../../evidence/mark-pair.ts';
 import {
   FALLBACK_STEPS,
   gamesAt,
   areGamesPaused,
-  minutesOf,
   newAgenda,
-  AGENDA_LIMITS,
   agendaStepAt,
   SLIDES,
   stepId,
-  withCampaignBriefing,
-  withNextPuzzles,
   isHeldBack,
-  momentsOfStep,
   type GamesStatus,
-  type PinnedScreen,
   type Agenda,
   type MeetingStep,
   type StoredStep,
@@ -40,84 +40,18 @@ import { isVotingStep } from '../discussion/open-discussion.ts';
 import { sessionsIn } from '../rooms/games.ts';
 import { isCurrentMeeting } from '../meeting-list.ts';
 import { withShownAgendas } from './shown-agenda.ts';
-import { schemeOf } from '../sittings.ts';
+import { sittingScheme } from '../sittings.ts';
 import { playActivity } from '../participation/turnout.ts';
 import { ACTIVITY_RULES, rulesOf } from '../steps/table.ts';
 import { traitsOf } from './step-traits.ts';
-import { adoptTickets, beginCounting, setScheme } from '../../evidence/portfolio-part.ts';
+import { adoptTickets, beginCounting, setScheme } from '../participation/marking-rules.ts';
 import { isStale, reviseMeeting } from '../meeting-list-part.ts';
 import { withProtocol } from '../rooms/rooms-part.ts';
 import { newSeed } from '#shared/engine/room/campaign.ts';
 import { generatorField, newestGenerator } from '#shared/learning/questions/question.ts';
+import type { AgendaDeclaration } from './types.ts';
 
-interface Planning {
-  state: {
-    readonly plan: Agenda;
-    /** The server's downtime during this sitting, in milliseconds since 1970. `to` is null until the class is loaded again. */
-    readonly standstills?: readonly { readonly from: number; readonly to: number | null }[] | undefined;
-  };
-  commands:
-    /**
-     * Does nothing unless the class is at `from`, so a repeated request takes one step. Going to the same step starts its
-     * next games. Only the step that begins a meeting sets its `scheme`.
-     */
-    | (SchemeChoice & {
-        readonly type: 'go';
-        /** If the step is a march, each room shows its first night's picture before it starts. */
-        readonly preview?: true;
-        /** From this step on, the sitting's battles note which rules each student keeps. */
-        readonly tracksRules?: true;
-        readonly from: number;
-        readonly to: number;
-      })
-    | { readonly type: 'slide'; readonly slide: number; readonly beat?: number }
-    /** With a `protocol`, the meeting also changes to that protocol. */
-    | {
-        readonly type: 'set-steps';
-        readonly meeting?: MeetingKey;
-        readonly steps: readonly MeetingStep[];
-        readonly protocol?: string;
-        /** The digest of the steps that were edited. If the class has others by now, the command is refused. */
-        readonly replaces?: string;
-      }
-    /** While it is on, and until the next step, no room starts its next night. */
-    | { readonly type: 'hold-nights'; readonly on: boolean; readonly room?: string }
-    /** Pins a screen to the projector. Null: the projector follows the agenda again. */
-    | { readonly type: 'hold-wall'; readonly scene: PinnedScreen | null };
-  events:
-      /** The whole agenda. `step`: the current step's new index. */
-      | (Pick<Agenda, 'steps' | 'idle' | 'startedAs'> & {
-          readonly type: 'planned';
-          readonly step?: number;
-          readonly slide?: number;
-        })
-      /** The class goes to this step. `at`: when, in milliseconds since 1970. */
-      | (Pick<Agenda, 'roads' | 'preview' | 'startedAs' | 'idle' | 'paused' | 'generator'> & {
-          readonly type: 'stepped';
-          readonly step: number;
-          readonly at: number;
-          readonly slide?: number;
-          /** The class is back at the start, and nobody has done anything, so the meeting counts as not begun. */
-          readonly afresh?: true;
-          /** Always logged, because release 0.10.0 plays its ladder of missions at a step without it. */
-          readonly campaign?: true;
-          readonly tracksRules?: true;
-        })
-      | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
-      | { readonly type: 'server-stopped'; readonly at: number }
-      | { readonly type: 'server-resumed'; readonly at: number }
-      | { readonly type: 'nights-held'; readonly on: boolean; readonly room?: string }
-      | { readonly type: 'recess-set'; readonly on: boolean }
-      | { readonly type: 'wall-held'; readonly scene: Agenda['held'] };
-}
-
-declare module '../../base/class.ts' {
-  interface DeclaredParts {
-    plan: Planning;
-  }
-}
-
-export const agendaPart: ClassPart<Planning> = {
+export const agendaPart: MeetingsPart<AgendaDeclaration> = {
   state: { plan: newAgenda(FALLBACK_STEPS) },
   commands: {
     go(state, command, context) {
@@ -157,10 +91,6 @@ export const agendaPart: ClassPart<Planning> = {
     },
     stepped: (state, event) => ({ plan: stepped(state, event) }),
     'slide-shown': ({ plan }, { slide, beat = 0 }) => ({ plan: { ...plan, slide, beat, held: null } }),
-    'server-stopped': ({ standstills = [] }, { at }) => ({ standstills: [...standstills, { from: at, to: null }] }),
-    'server-resumed': ({ standstills = [] }, { at }) => ({
-      standstills: standstills.map(({ from, to }) => ({ from, to: to ?? at })),
-    }),
     'nights-held'({ plan, rooms }, { on, room }) {
       if (room === undefined) return { plan: { ...plan, nightsHeld: on, ...(plan.heldRooms && { heldRooms: [] }) } };
       const heldRooms = rooms.filter((one) => (one === room ? on : isHeldBack(plan, one)));
@@ -170,16 +100,7 @@ export const agendaPart: ClassPart<Planning> = {
     'wall-held': ({ plan }, { scene }) => ({ plan: { ...plan, held: scene } }),
   },
   follows: {
-    /** A clock that was ahead has left a standstill that ends in the future. No step would last any time until then. */
-    'clock-jumped'({ standstills }, { gaps }) {
-      const end = gaps.findLast(({ corrects }) => corrects)?.to;
-      if (standstills === undefined || end === undefined) return {};
-      return { standstills: standstills.map(({ from, to }) => ({ from, to: to && Math.min(to, end) })) };
-    },
-    'meeting-ended': ({ plan, round, standstills }, { steps }) => ({
-      plan: newAgenda(steps, round + 1, plan.steps),
-      ...(standstills && { standstills: undefined }),
-    }),
+    'meeting-ended': ({ plan, round }, { steps }) => ({ plan: newAgenda(steps, round + 1, plan.steps) }),
   },
 };
 
@@ -191,7 +112,7 @@ function afterEdit(startedAs: StoredStep, old?: StoredStep, edited?: StoredStep)
   return Object.fromEntries(fields) as StoredStep;
 }
 
-function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'>): Agenda {
+function stepped({ plan, round, students }: MeetingsState, event: OfType<MeetingsEvent, 'stepped'>): Agenda {
   if (event.afresh) return newAgenda(plan.steps, round, plan.previous);
   // Older logs don't name the slide. Going back to their briefing returned to its last one.
   const isBackAtBriefing = event.step < plan.at && traitsOf(plan.steps[event.step]).introduces;
@@ -219,11 +140,11 @@ function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'
 
 /** A change of step, before the waiting students are seated. */
 interface StepChange extends SchemeField {
-  readonly prepare: (state: ClassState) => readonly ClassEvent[];
-  readonly seats: (state: ClassState) => boolean;
+  readonly prepare: (state: MeetingsState) => readonly MeetingsEvent[];
+  readonly seats: (state: MeetingsState) => boolean;
   /** New games begin in every room, so anybody may change seats. */
   readonly startsGames?: boolean;
-  readonly stepped: Omit<EventOf<'stepped'>, 'type' | 'at'>;
+  readonly stepped: Omit<OfType<MeetingsEvent, 'stepped'>, 'type' | 'at'>;
 }
 
 const hasGames = (step: StoredStep | undefined): boolean => traitsOf(step).games !== null;
@@ -243,7 +164,7 @@ export function gameStepId(plan: Agenda): string | null {
  * What a `go` command does to the games, or null for nothing. Going back pauses them, so that nothing is lost. Returning
  * to a finished step starts none, because a game cut short again would lower the students' participation.
  */
-export function effectOnGames(plan: Agenda, { from, to }: CommandOf<'go'>, isPlaying: boolean) {
+export function effectOnGames(plan: Agenda, { from, to }: OfType<MeetingsCommand, 'go'>, isPlaying: boolean) {
   const { steps, at, finished } = plan;
   if (from !== at || !(to in steps)) return null;
   const running = gamesOf(plan) === 'none' ? -1 : gamesAt(plan);
@@ -254,7 +175,11 @@ export function effectOnGames(plan: Agenda, { from, to }: CommandOf<'go'>, isPla
 }
 
 /** The change of step that a `go` command makes. Null if it does nothing. */
-export function stepChangeFor(state: ClassState, go: CommandOf<'go'>, context: Deciding): StepChange | null {
+export function stepChangeFor(
+  state: MeetingsState,
+  go: OfType<MeetingsCommand, 'go'>,
+  context: MeetingsContext,
+): StepChange | null {
   const { protocol, playing, inTurn } = context;
   const { plan, rooms } = state;
   const effect = effectOnGames(plan, go, playing.size > 0);
@@ -295,26 +220,30 @@ export function stepChangeFor(state: ClassState, go: CommandOf<'go'>, context: D
 }
 
 /** The roads' seed is secret, as students never see the link's hash. The agenda stores it, because the link can be replaced. */
-function roadsOf({ plan, link, meeting }: ClassState): string {
+function roadsOf({ plan, link, meeting }: MeetingsState): string {
   const dice = new Dice(`${link} roads ${meeting}`);
   return plan.roads ?? Array.from({ length: 4 }, () => newSeed(dice)).join('');
 }
 
 /** Whether no student has played or answered anything in this meeting. */
-function isUntouched(outline: Outline, state: ClassState): boolean {
+function isUntouched(outline: Outline, state: MeetingsState): boolean {
   const scope = { meeting: state.meeting };
   const hasWork = sessionsIn(state, scope).length + workIn(state.portfolio, scope).size > 0;
   return !hasWork && !ACTIVITY_RULES.some((activity) => activity.isBegun?.(outline, state));
 }
 
-export function roomsForStep(state: ClassState, change: StepChange | null, { protocol, after }: Deciding): number {
+export function roomsForStep(
+  state: MeetingsState,
+  change: StepChange | null,
+  { protocol, after }: MeetingsContext,
+): number {
   if (change === null) return 0;
   const prepared = after(state, change.prepare(state));
   return change.seats(prepared) ? roomsToSeat(protocol.outline, prepared, false) : 0;
 }
 
 /** Leaves the current step, seats the students and enters the new one. Each stage sees the state that the last one left. */
-function takeStep(state: ClassState, change: StepChange, context: Deciding): readonly ClassEvent[] {
+function takeStep(state: MeetingsState, change: StepChange, context: MeetingsContext): readonly MeetingsEvent[] {
   const { protocol, inTurn } = context;
   return inTurn(
     state,
@@ -335,24 +264,28 @@ function takeStep(state: ClassState, change: StepChange, context: Deciding): rea
   );
 }
 
-export function leaveStep(outline: Outline, state: ClassState, now: number): readonly ClassEvent[] {
+export function leaveStep(outline: Outline, state: MeetingsState, now: number): readonly MeetingsEvent[] {
   const { plan, rooms, students } = state;
   const closed = rulesOf(plan.steps[plan.at]).activity?.close(outline, state, now) ?? [];
   const hadGames =
     gamesOf(plan) === 'on' && playActivity(plan) === null && rooms.length > 0 && hasLastedEnough(state, plan, now);
   // Each room has its own games, at its own pace, so a latecomer is counted as missing one activity for the whole step.
-  return hadGames && schemeOf(state, { meeting: state.meeting }).scheme
+  return hadGames && sittingScheme(state).scheme
     ? [...closed, { type: 'activity-closed', activity: `game ${stepId(plan)}`, who: [...students.keys()] }]
     : closed;
 }
 
-function enterStep(state: ClassState, context: Deciding): readonly ClassEvent[] {
+function enterStep(state: MeetingsState, context: MeetingsContext): readonly MeetingsEvent[] {
   const step = state.plan.steps[state.plan.at];
   return (step && rulesOf(step).enter?.(state, step, context)) ?? [];
 }
 
 /** Replaces the agenda's steps. The class stays at its current step, which the edit may move, but remove only if it is the first. */
-export function setSteps(state: ClassState, steps: readonly MeetingStep[], context: Deciding): ClassDecision {
+export function setSteps(
+  state: MeetingsState,
+  steps: readonly MeetingStep[],
+  context: MeetingsContext,
+): MeetingsDecision {
   const { plan } = state;
   const found = steps.findIndex(
     ({ kind }, at) => stepId({ steps, at }) === stepId(plan) && kind === plan.steps[plan.at]?.kind,
@@ -368,32 +301,4 @@ export function setSteps(state: ClassState, steps: readonly MeetingStep[], conte
       (now) => enterStep(now, context),
     ),
   );
-}
-
-/** The agenda of a new meeting that wasn't prepared, given the last one's. */
-export function suggestedAgenda(outline: Outline, last: readonly StoredStep[]): readonly StoredStep[] {
-  const next = withNextPuzzles(outline, repeatedAgenda(last));
-  return last.some((step) => traitsOf(step).games === 'nights') ? next : withCampaignBriefing(next);
-}
-
-/**
- * The time of the steps that aren't repeated goes to the first battles or campaign. Without those, an opening discussion
- * returns its time to the longest step. A debrief came on top of the meeting's length, so it frees none.
- */
-function repeatedAgenda(last: readonly StoredStep[]): readonly StoredStep[] {
-  const rest = last.flatMap((step) => {
-    const rules = rulesOf(step);
-    return rules.repeat === undefined ? step : (rules.repeat(step) ?? []);
-  });
-  if (rest.length === 0) return last;
-  const games = rest.find((step) => ['battles', 'nights'].includes(traitsOf(step).games ?? ''));
-  const [longest] = rest
-    .slice(1)
-    .filter((step) => traitsOf(step).ticket === null)
-    .toSorted((a, b) => (b.minutes ?? 0) - (a.minutes ?? 0));
-  const freed = games
-    ? minutesOf(last.filter((step) => momentsOfStep(step).length === 0)) - minutesOf(rest)
-    : minutesOf(last.filter((step) => traitsOf(step).votes === 'concept'));
-  const longer = (minutes: number | null) => minutes && Math.min(AGENDA_LIMITS.minutes, minutes + freed);
-  return rest.map((one) => (one === (games ?? longest) ? { ...one, minutes: longer(one.minutes) } : one));
 }

@@ -12,8 +12,8 @@ import {
   type MeetingStep,
   type StoredStep,
 } from './agenda.ts';
-import type { ClassState } from '../../base/class.ts';
 import { traitsOf } from './step-traits.ts';
+import type { MeetingsState } from '../types.ts';
 
 export const isRetiredStep = (step: StoredStep): step is RetiredStep => ['sit', 'ask', 'look-back'].includes(step.kind);
 
@@ -45,7 +45,7 @@ export function shownAgenda(plan: Agenda): ShownAgenda {
   });
 }
 
-export function withShownAgendas(state: ClassState): ClassState {
+export function withShownAgendas<State extends MeetingsState>(state: State): State {
   const plans = new Map([...(state.plans ?? [])].map(([meeting, steps]) => [meeting, shownSteps(steps)]));
   return { ...state, plan: shownAgenda(state.plan), plans };
 }

@@ -3,9 +3,9 @@ import { conceptOfMisconception, protocolOfTopic, type Concept } from '#shared/l
 import { newQuestion, type Question } from '#shared/learning/questions/question.ts';
 import { isSame } from '../agenda/concurrent-edits.ts';
 import { stepId } from '../agenda/agenda.ts';
-import type { ClassState } from '../../base/class.ts';
 import { withoutKey } from '../../base/questions.ts';
 import type { ClassProtocols } from '../../base/protocol.ts';
+import type { MeetingsState } from '../types.ts';
 
 const MAX_DRAWS = 200;
 
@@ -16,7 +16,7 @@ const SLOT = { isIntroductory: true, opensConcept: true };
  * Prefers a question that a misconception about the concept gets wrong, so that there is something to argue about, and then
  * one that no sitting has had. Students never see the hash of the instructor's link, so they can't draw it themselves.
  */
-export function questionOnConcept(protocols: ClassProtocols, state: ClassState, concept: Concept): Question {
+export function questionOnConcept(protocols: ClassProtocols, state: MeetingsState, concept: Concept): Question {
   const seed = `${state.link} sitting ${state.meeting} step ${stepId(state.plan)} ${concept}`;
   const asked = state.discussions.map(({ question }) => question).filter((one) => one.concept === concept);
   const isNew = (question: Question): boolean => !asked.some((one) => isSame(withoutKey(one), withoutKey(question)));

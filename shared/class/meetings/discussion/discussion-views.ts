@@ -1,11 +1,11 @@
 /** What students, the projector and the instructor see of a discussion. */
 import type { Verdict } from '#shared/engine/game/verdict.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
-import type { Discussion, DiscussionStage, FilmView, Origin, Subject, VoteTally, WholeTable } from './discussion.ts';
+import type { Discussion, DiscussionStage, FilmView, Origin, Subject, VoteTally } from './discussion.ts';
+import type { WholeTable } from '../../evidence/teaching.ts';
 import type { Student } from '../../base/people.ts';
 import { withoutKey, type ClassQuestion, type PosedClassQuestion } from '../../base/questions.ts';
 import type { ReasonLine } from './reason.ts';
-import type { ClassState } from '../../base/class.ts';
 import {
   currentDiscussion,
   discussionsOfMeeting,
@@ -16,6 +16,7 @@ import {
 } from './open-discussion.ts';
 import type { RankedSubject } from './instructive-moments.ts';
 import { momentsToCome } from './debrief.ts';
+import type { MeetingsState } from '../types.ts';
 
 /** What phones and the projector get. */
 export interface DiscussionView {
@@ -98,7 +99,7 @@ function anonymous({ session, seq, at, seat, what, rule, similar }: Origin): Omi
 }
 
 /** `counted`: the state with only the votes that count. */
-export function studentDiscussion(state: ClassState, student: Student, counted = state): StudentDiscussion | null {
+export function studentDiscussion(state: MeetingsState, student: Student, counted = state): StudentDiscussion | null {
   const discussion = currentDiscussion(state);
   if (discussion === null) return null;
   const { first, second } = discussion;
@@ -111,7 +112,7 @@ export function studentDiscussion(state: ClassState, student: Student, counted =
   };
 }
 
-export function dashboardDiscussion(state: ClassState): DashboardDiscussion | null {
+export function dashboardDiscussion(state: MeetingsState): DashboardDiscussion | null {
   const discussion = currentDiscussion(state);
   if (discussion === null) return null;
   return {
@@ -124,13 +125,13 @@ export function dashboardDiscussion(state: ClassState): DashboardDiscussion | nu
   };
 }
 
-export function discussionNotes(state: ClassState): DiscussionNotes | null {
+export function discussionNotes(state: MeetingsState): DiscussionNotes | null {
   const discussion = currentDiscussion(state);
   return discussion && notesOn(discussion);
 }
 
 /** The meeting's questions that somebody has voted on, apart from the open one. */
-export function otherVotes(state: ClassState): readonly DiscussionNotes[] {
+export function otherVotes(state: MeetingsState): readonly DiscussionNotes[] {
   const current = currentDiscussion(state);
   return discussionsOfMeeting(state)
     .filter((one) => one !== current && one.first.size + one.second.size > 0)

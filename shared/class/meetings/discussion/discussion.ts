@@ -3,6 +3,7 @@ import type { RuleId } from '#shared/engine/game/verdict.ts';
 import type { GameMoment } from '../agenda/agenda.ts';
 import type { Student } from '../../base/people.ts';
 import type { ClassQuestion } from '../../base/questions.ts';
+import type { WholeTable } from '../../evidence/teaching.ts';
 
 export const STAGES = ['first-vote', 'talk', 'second-vote', 'revealed'] as const;
 export type DiscussionStage = (typeof STAGES)[number];
@@ -46,9 +47,6 @@ export interface GameFilm {
   readonly before: readonly FilmShot[];
   readonly after: readonly FilmShot[];
 }
-
-/** A finished game's table of rounds. Its format is known only to the protocol's own pages. */
-export type WholeTable = readonly unknown[];
 
 /** What a discussion can show of the game that its question comes from. */
 export interface GameFootage {

@@ -2,15 +2,19 @@
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { conceptOfMisconception, type Concept, type Misconception } from '#shared/learning/questions/concepts.ts';
 import { generateQuestion, type Question } from '#shared/learning/questions/question.ts';
-import type { ClassState } from '../../base/class.ts';
 import type { ClassProtocol } from '../../base/protocol.ts';
 import { traitsOf } from '../agenda/step-traits.ts';
 import { stepPuzzleOf } from '../steps/puzzle-work.ts';
+import type { MeetingsState } from '../types.ts';
 
 const MAX_DRAWS = 200;
 
 /** What the last puzzle refuted, unless the agenda has had games or another discussion since. */
-export function refutedBefore(outline: Outline, state: ClassState, index = state.plan.at): Misconception | undefined {
+export function refutedBefore(
+  outline: Outline,
+  state: MeetingsState,
+  index = state.plan.at,
+): Misconception | undefined {
   const earlier = state.plan.steps.slice(0, index);
   const at = earlier
     .map(traitsOf)
@@ -19,7 +23,7 @@ export function refutedBefore(outline: Outline, state: ClassState, index = state
 }
 
 /** The concepts of the votes after later puzzles. An extra question now shouldn't give those puzzles away. */
-export function conceptsToCome(protocol: ClassProtocol, state: ClassState): readonly Concept[] {
+export function conceptsToCome(protocol: ClassProtocol, state: MeetingsState): readonly Concept[] {
   const { steps, at } = state.plan;
   return steps
     .flatMap((step, i) =>

@@ -11,20 +11,20 @@ import {
   type VoteTally,
 } from './discussion.ts';
 import { stepId, type GameMoment } from '../agenda/agenda.ts';
-import type { ClassState } from '../../base/class.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 import { currentTraits } from '../agenda/step-traits.ts';
 import type { ClassQuestion } from '../../base/questions.ts';
+import type { MeetingsState } from '../types.ts';
 
 /** A step with a concept has a shortlist too. */
-export function isDiscussStep({ plan }: ClassState): boolean {
+export function isDiscussStep({ plan }: MeetingsState): boolean {
   const { votes } = currentTraits(plan);
   return votes === 'shortlist' || votes === 'concept';
 }
 
-export const isVotingStep = ({ plan }: ClassState): boolean => currentTraits(plan).votes !== null;
+export const isVotingStep = ({ plan }: MeetingsState): boolean => currentTraits(plan).votes !== null;
 
-export function discussionsOfMeeting({ discussions, meeting }: ClassState): readonly Discussion[] {
+export function discussionsOfMeeting({ discussions, meeting }: MeetingsState): readonly Discussion[] {
   return discussions.filter((discussion) => discussion.meeting === meeting);
 }
 
@@ -50,7 +50,7 @@ export function tallyVotes(votes: Votes): VoteTally {
   });
 }
 
-export function talliesIn(state: ClassState): ReadonlyMap<number, Tallies> {
+export function talliesIn(state: MeetingsState): ReadonlyMap<number, Tallies> {
   return discussionsOfMeeting(state).reduce(
     (all, { number, first, second }) =>
       withEntry(all, number, { first: tallyVotes(first), second: tallyVotes(second) }),
@@ -59,18 +59,18 @@ export function talliesIn(state: ClassState): ReadonlyMap<number, Tallies> {
 }
 
 /** The questions that have been opened at the current step. They are there again, with their votes, when the class returns. */
-export function discussionsOfStep(state: ClassState): readonly Discussion[] {
+export function discussionsOfStep(state: MeetingsState): readonly Discussion[] {
   const id = stepId(state.plan);
   return isVotingStep(state) ? discussionsOfMeeting(state).filter(({ step }) => step === id) : [];
 }
 
 /** A discussion lasts until the next one opens, the instructor returns to the shortlist, or the class leaves the step. */
-export function currentDiscussion(state: ClassState): Discussion | null {
+export function currentDiscussion(state: MeetingsState): Discussion | null {
   return discussionsOfStep(state).findLast(({ aside }) => aside !== true) ?? null;
 }
 
 /** Whether the open question's answer is still hidden. At the shortlist: whether that of any question opened at this step is. */
-export function isAnswerSecret(state: ClassState): boolean {
+export function isAnswerSecret(state: MeetingsState): boolean {
   const current = currentDiscussion(state);
   return (current === null ? discussionsOfStep(state) : [current]).some(({ stage }) => stage !== 'revealed');
 }
@@ -81,7 +81,7 @@ export function stageBefore({ stage, skipped }: Discussion): DiscussionStage | n
   return stage === 'revealed' && skipped === true ? 'first-vote' : (STAGES[STAGES.indexOf(stage) - 1] ?? null);
 }
 
-export function filmView({ played }: ClassState, { film, origin, stage, shot = null }: Discussion): FilmView | null {
+export function filmView({ played }: MeetingsState, { film, origin, stage, shot = null }: Discussion): FilmView | null {
   const shots = stage === 'first-vote' ? film?.before : stage === 'revealed' ? film?.after : undefined;
   if (shots === undefined || origin === null) return null;
   const { session, seq, seat } = origin;
@@ -92,7 +92,7 @@ export function filmView({ played }: ClassState, { film, origin, stage, shot = n
 }
 
 /** The class is watching the film that leads up to the question, so the phones don't offer the vote yet. */
-export function isWatchingFilm(state: ClassState, discussion: Discussion): boolean {
+export function isWatchingFilm(state: MeetingsState, discussion: Discussion): boolean {
   return discussion.stage === 'first-vote' && (filmView(state, discussion)?.shot ?? null) !== null;
 }
 
@@ -100,7 +100,7 @@ export function stageAfter(stage: DiscussionStage): DiscussionStage | null {
   return STAGES[STAGES.indexOf(stage) + 1] ?? null;
 }
 
-export function highlightedMoment({ highlight, meeting, plan }: ClassState): string | null {
+export function highlightedMoment({ highlight, meeting, plan }: MeetingsState): string | null {
   return highlight?.meeting === meeting && highlight.step === stepId(plan) ? highlight.moment : null;
 }
 

@@ -1,23 +1,23 @@
 /** What each reader gets of the students' reasons, and how long those are kept. */
-import type { ClassState } from '../../base/class.ts';
 import type { Discussion } from './discussion.ts';
 import type { ListedReason, ReasonLine, StoredReason } from './reason.ts';
 import { currentDiscussion } from './open-discussion.ts';
+import type { MeetingsState } from '../types.ts';
 
 /** The open question, if it takes reasons. The instructor's choice for that question overrides the step's. */
-export function discussionWithReasons(state: ClassState): Discussion | null {
+export function discussionWithReasons(state: MeetingsState): Discussion | null {
   const discussion = currentDiscussion(state);
   const step = state.plan.steps[state.plan.at];
   return (discussion?.takesReasons ?? (step !== undefined && 'reasons' in step)) ? discussion : null;
 }
 
 /** A reason stays with its vote until its student is deleted. */
-export function isReasonKept({ discussions, deleted }: ClassState, { discussion, student }: StoredReason): boolean {
+export function isReasonKept({ discussions, deleted }: MeetingsState, { discussion, student }: StoredReason): boolean {
   return discussion <= discussions.length && !deleted.has(student);
 }
 
 /** The option that goes with a reason: its student's latest vote. */
-export function optionOf({ discussions }: ClassState, { discussion, student, option = '' }: StoredReason): string {
+export function optionOf({ discussions }: MeetingsState, { discussion, student, option = '' }: StoredReason): string {
   return discussions[discussion - 1]?.second.get(student) ?? option;
 }
 

@@ -2,12 +2,13 @@
  * Whether a warm-up, a vote or an exit ticket counts for the students who did nothing in it. Only the instructor decides
  * that, by leaving it open or by saying so, because otherwise one student's answer could lower a classmate's mark.
  */
-import type { ClassEvent, ClassState } from '../../base/class.ts';
-import { scopeKey, type Activity } from '../../evidence/evidence.ts';
+import { scopeKey } from '../../evidence/evidence.ts';
+import type { Activity } from '../../base/activities.ts';
 import type { Student } from '../../base/people.ts';
 import { timeSince } from '../sittings.ts';
 import { isGame } from './turnout.ts';
 import { currentTraits } from '../agenda/step-traits.ts';
+import type { MeetingsState, MeetingsEvent } from '../types.ts';
 
 /** An activity shorter than this counts against nobody, because the class may move on just after it has begun. */
 export const SHORTEST_ACTIVITY_MS = 45_000;
@@ -30,7 +31,11 @@ export interface OpenActivity {
 }
 
 /** Whether the current activity counts. Null if there is none, or the meeting uses the legacy rule (see `closeActivity`). */
-export function countingStatusOf(state: ClassState, current: OpenActivity | null, now: number): CountingStatus | null {
+export function countingStatusOf(
+  state: MeetingsState,
+  current: OpenActivity | null,
+  now: number,
+): CountingStatus | null {
   const counted = state.term.counted?.[state.meeting];
   if (counted === undefined || current === null) return null;
   const { activity, since } = current;
@@ -50,7 +55,7 @@ export function countingStatusOf(state: ClassState, current: OpenActivity | null
  * Whether the games that are activities of their own count, such as nights and lessons. Null if the sitting has none. The first
  * to be marked makes them count unless it was cut short, so a game that is still running is expected to.
  */
-export function gamesCountingStatus(state: ClassState): CountingStatus | null {
+export function gamesCountingStatus(state: MeetingsState): CountingStatus | null {
   const { term, meeting, played, marking, turnout = [] } = state;
   const counted = term.counted?.[meeting];
   if (counted === undefined) return null;
@@ -67,12 +72,12 @@ export function gamesCountingStatus(state: ClassState): CountingStatus | null {
  * the activity counts. Under the legacy rule, it counts if anybody has taken part.
  */
 export function closeActivity(
-  state: ClassState,
+  state: MeetingsState,
   current: OpenActivity | null,
   now: number,
   { who, anybodyTookPart }: { readonly who: readonly Student[]; readonly anybodyTookPart: boolean },
-  offers: readonly ClassEvent[],
-): readonly ClassEvent[] {
+  offers: readonly MeetingsEvent[],
+): readonly MeetingsEvent[] {
   const counting = countingStatusOf(state, current, now);
   if (current === null || counting === null) return anybodyTookPart ? offers : [];
   const { activity, counts } = counting;
@@ -84,14 +89,14 @@ export function closeActivity(
   ];
 }
 
-export function hasLastedEnough(state: ClassState, { since }: Pick<OpenActivity, 'since'>, now: number): boolean {
+export function hasLastedEnough(state: MeetingsState, { since }: Pick<OpenActivity, 'since'>, now: number): boolean {
   return since !== null && timeSince(state, since, now) >= SHORTEST_ACTIVITY_MS;
 }
 
 export function offerActivity(
-  { meeting }: ClassState,
+  { meeting }: MeetingsState,
   activity: Activity,
   who: readonly Student[],
-): readonly ClassEvent[] {
+): readonly MeetingsEvent[] {
   return [{ type: 'participated', scope: { meeting }, who, activity, done: false }];
 }

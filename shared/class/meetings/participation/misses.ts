@@ -1,9 +1,10 @@
 /** Why a student missed an activity. It explains a participation mark, and never changes one. */
-import type { ClassState, StudentCommand } from '../../base/class.ts';
-import { workIn, type Activity, type ActivityMiss, type ParticipatedEvent } from '../../evidence/evidence.ts';
+import { workIn, type ParticipatedEvent } from '../../evidence/evidence.ts';
+import type { Activity, ActivityMiss } from '../../base/activities.ts';
 import type { Student } from '../../base/people.ts';
 import { currentDiscussion } from '../discussion/open-discussion.ts';
 import { ACTIVITY_RULES, openActivity } from '../steps/table.ts';
+import type { MeetingsState, StudentCommand } from '../types.ts';
 
 export type MissCause = 'late' | 'offline' | 'partner' | 'idle';
 
@@ -18,7 +19,7 @@ export function missCauseOf({ seconds, offline, partner, late }: ActivityMiss): 
 
 /** Adds the misses to an event that closes the current warm-up, vote or ticket. `since` is in milliseconds since 1970. */
 export function withMisses(
-  state: ClassState,
+  state: MeetingsState,
   event: ParticipatedEvent,
   missOf: (student: Student, since: number, activity: Activity) => ActivityMiss | null,
 ): ParticipatedEvent {
@@ -38,7 +39,7 @@ export function withMisses(
 
 /** The event that flags a miss as `late` after an answer was refused. Null if there is no such miss, or it is already flagged. */
 export function lateMissEvent(
-  { portfolio, meeting }: ClassState,
+  { portfolio, meeting }: MeetingsState,
   student: Student,
   answer: StudentCommand,
 ): ParticipatedEvent | null {

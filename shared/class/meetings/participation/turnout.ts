@@ -8,17 +8,16 @@ import {
   NO_WORK,
   scopeKey,
   workIn,
-  type Activity,
   type ActivityCounted,
   type ParticipatedEvent,
   type Portfolio,
-  type Scope,
   type Work,
 } from '../../evidence/evidence.ts';
+import type { Activity, Scope } from '../../base/activities.ts';
 import { gamesAt, agendaStepAt, stepId, type Agenda } from '../agenda/agenda.ts';
-import type { ClassState } from '../../base/class.ts';
 import { traitsOf } from '../agenda/step-traits.ts';
-import { schemeOf } from '../sittings.ts';
+import { sittingScheme } from '../sittings.ts';
+import type { MeetingsState } from '../types.ts';
 
 /** Null unless the games of this step count as one activity. By default, it is the step whose games are running. */
 export function playActivity(plan: Agenda, at = gamesAt(plan)): Activity | null {
@@ -35,7 +34,7 @@ export const countedAs = (activity: Activity): Activity => (isGame(activity) ? '
 export const hasTurnout = (activity: Activity): boolean => isPlayActivity(activity) || countedAs(activity) === 'game';
 
 /** Whether this participation is marked. A `play` activity is once it counts, and a game is unless it has been ruled out. */
-export function isParticipationMarked({ term }: ClassState, { scope, activity }: ParticipatedEvent): boolean {
+export function isParticipationMarked({ term }: MeetingsState, { scope, activity }: ParticipatedEvent): boolean {
   const counted = 'meeting' in scope ? term.counted?.[scope.meeting] : undefined;
   if (counted === undefined || !hasTurnout(activity)) return true;
   return counted[countedAs(activity)] ?? isGame(activity);
@@ -62,11 +61,11 @@ export function withoutActivity(portfolio: Portfolio, { meeting, activity }: Act
  * in the sitting. That is stored only when the sitting ends, so a latecomer isn't listed as struggling, and somebody who
  * only looks in at the wrap-up stays without marks.
  */
-export function markedWork(state: ClassState, scope: Scope, who: string): Work {
+export function markedWork(state: MeetingsState, scope: Scope, who: string): Work {
   const { portfolio, meeting, term, closed = [] } = state;
   const work = workIn(portfolio, scope).get(who) ?? NO_WORK;
   const isCurrent = scopeKey(scope) === scopeKey({ meeting });
-  if (!isCurrent || !schemeOf(state, scope).scheme || Object.keys(work.activities).length === 0) return work;
+  if (!isCurrent || !sittingScheme(state).scheme || Object.keys(work.activities).length === 0) return work;
   const missed = [...closed].flatMap(([activity, expected]) => {
     const counts = term.counted?.[meeting]?.[countedAs(activity)] === true;
     return counts && !(activity in work.activities) && !expected.includes(who) ? [[activity, false] as const] : [];
@@ -75,9 +74,9 @@ export function markedWork(state: ClassState, scope: Scope, who: string): Work {
 }
 
 /** Files what each student has missed in the current sitting with their other work. */
-export function withMissedWork(state: ClassState): Portfolio {
+export function withMissedWork(state: MeetingsState): Portfolio {
   const scope = { meeting: state.meeting };
-  if (!schemeOf(state, scope).scheme) return state.portfolio;
+  if (!sittingScheme(state).scheme) return state.portfolio;
   const everyone = [...workIn(state.portfolio, scope).keys()].map(
     (who) => [who, markedWork(state, scope, who)] as const,
   );

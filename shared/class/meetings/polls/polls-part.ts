@@ -1,26 +1,11 @@
 /** The polls that earlier releases stored. This part has no commands. */
 import { withEntry } from '../../base/collections.ts';
 import { legacyGrades } from './guess-grades.ts';
-import type { ClassPart } from '../../base/part.ts';
-import type { ClassState } from '../../base/class.ts';
 import type { Student } from '../../base/people.ts';
-import type { Poll, PollEvent } from './polls.ts';
+import type { Poll } from './polls.ts';
+import type { MeetingsPart, PollsDeclaration, MeetingsState } from '../types.ts';
 
-interface Polls {
-  state: {
-    /** The current meeting's polls, counted from 1. Missing if the class has never had one. */
-    readonly asks?: readonly Poll[];
-  };
-  events: PollEvent;
-}
-
-declare module '../../base/class.ts' {
-  interface DeclaredParts {
-    polls: Polls;
-  }
-}
-
-export const pollsPart: ClassPart<Polls> = {
+export const pollsPart: MeetingsPart<PollsDeclaration> = {
   state: {},
   events: {
     frozen({ asks = [], students }, { rooms, truths, moments = {} }) {
@@ -48,7 +33,11 @@ export const pollsPart: ClassPart<Polls> = {
   },
 };
 
-function withPoll({ asks = [] }: ClassState, number: number, change: (poll: Poll) => Partial<Poll>): Polls['state'] {
+function withPoll(
+  { asks = [] }: MeetingsState,
+  number: number,
+  change: (poll: Poll) => Partial<Poll>,
+): PollsDeclaration['state'] {
   return { asks: asks.map((poll, i) => (i + 1 === number ? { ...poll, ...change(poll) } : poll)) };
 }
 

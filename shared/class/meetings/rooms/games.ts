@@ -1,10 +1,11 @@
 /** The games that a class has played, and what each counts towards. */
-import { scopeKey, type Activity, type Scope } from '../../evidence/evidence.ts';
+import { scopeKey } from '../../evidence/evidence.ts';
+import type { Activity, Scope } from '../../base/activities.ts';
 import type { GradebookState } from '../../evidence/mark-pair.ts';
-import type { ClassState } from '../../base/class.ts';
 import { campaignOutline, type Outlined, type Outline } from '#shared/engine/game/outline.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { gameKindIn } from '../agenda/step-traits.ts';
+import type { MeetingsState } from '../types.ts';
 
 /** The periods after which an instructor can have games deleted. */
 export const DELETING_DAYS = [7, 30] as const;
@@ -33,19 +34,19 @@ export interface ClassGameEntry {
   readonly assignment?: number;
 }
 
-export function findClassGame({ played }: ClassState, session: string): ClassGameEntry | null {
+export function findClassGame({ played }: MeetingsState, session: string): ClassGameEntry | null {
   return played.find((one) => one.session === session && !one.gone) ?? null;
 }
 
 /** Whether an earlier release has graded games of this scope. Its rule then continues to give the scope's grade. */
-export function hasLegacyGrades({ played, marking, term }: ClassState, scope: Scope): boolean {
+export function hasLegacyGrades({ played, marking, term }: MeetingsState, scope: Scope): boolean {
   if ('meeting' in scope && (scope.meeting > 1 || term.legacyGrades !== null)) return scope.meeting === 1;
   const wanted = 'assignment' in scope ? scope.assignment : undefined;
   return played.some(({ session, assignment }) => assignment === wanted && !marking.games.has(session));
 }
 
 /** Whether an earlier release's grades for the first meeting are not stored yet, and so still depend on its games. */
-export function hasUnstoredGrades(state: ClassState): boolean {
+export function hasUnstoredGrades(state: MeetingsState): boolean {
   return state.term.legacyGrades === null && hasLegacyGrades(state, { meeting: 1 });
 }
 
@@ -54,17 +55,17 @@ export function scopeOfGame({ games }: GradebookState, { session, assignment }: 
   return games.get(session)?.scope ?? (assignment === undefined ? { meeting: 1 } : { assignment });
 }
 
-export function sessionsIn({ played, marking }: ClassState, scope: Scope): readonly string[] {
+export function sessionsIn({ played, marking }: MeetingsState, scope: Scope): readonly string[] {
   const key = scopeKey(scope);
   return played.flatMap((game) => (scopeKey(scopeOfGame(marking, game)) === key && !game.gone ? [game.session] : []));
 }
 
-export function hasSittingBegun(state: ClassState): boolean {
+export function hasSittingBegun(state: MeetingsState): boolean {
   return state.plan.since !== null || sessionsIn(state, { meeting: state.meeting }).length > 0;
 }
 
 /** What the rooms play at the moment: the meeting's protocol or, in a `missions` step, its campaign. */
-export function outlineInPlay(protocols: Outlined, state: ClassState): Outline {
+export function outlineInPlay(protocols: Outlined, state: MeetingsState): Outline {
   const { outline } = protocolIn(protocols, state.settings.room);
   return gameKindIn(state.plan) === 'nights' && state.plan.roads !== undefined
     ? campaignOutline(protocols, outline)

@@ -6,7 +6,7 @@ import { seatingFor } from '#shared/engine/room/seating.ts';
 import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import { memo } from '../../base/collections.ts';
 import type { LeftoverPolicy, SeatPlace, Student } from '../../base/people.ts';
-import type { ClassState } from '../../base/class.ts';
+import type { MeetingsState } from '../types.ts';
 
 export interface SeatingRules {
   readonly seats: readonly Seat[];
@@ -157,7 +157,7 @@ interface Places {
 
 const PLACES = memo<Places>();
 
-export function placesOf({ students }: Pick<ClassState, 'students'>): Places {
+export function placesOf({ students }: Pick<MeetingsState, 'students'>): Places {
   return PLACES([students], () => {
     const byRoom = new Map<string, readonly Seated[]>();
     let waiting = 0;
@@ -169,7 +169,7 @@ export function placesOf({ students }: Pick<ClassState, 'students'>): Places {
   });
 }
 
-export function placesIn(state: ClassState, room: string): Map<Student, SeatPlace> {
+export function placesIn(state: MeetingsState, room: string): Map<Student, SeatPlace> {
   return new Map((placesOf(state).byRoom.get(room) ?? []).map(({ student, place }) => [student, place]));
 }
 
@@ -178,19 +178,19 @@ export function isOnlooker(place: SeatPlace | null): boolean {
 }
 
 /** The seats that bots have. In a room sized to its group, onlookers add no seat until the next game. */
-export function botSeatsIn(outline: Outline, state: ClassState, room: string): readonly Seat[] {
+export function botSeatsIn(outline: Outline, state: MeetingsState, room: string): readonly Seat[] {
   const playing = (placesOf(state).byRoom.get(room) ?? []).filter(({ place }) => !isOnlooker(place));
   const seats = seatsIn(outline, state.settings.room, playing, room);
   return seats.filter((seat) => playing.every(({ place }) => place.seat !== seat));
 }
 
 /** The partners and watchers who have no seat only because none was free, with their rooms. */
-export function leftOver({ students }: ClassState): readonly { readonly student: Student; readonly room: string }[] {
+export function leftOver({ students }: MeetingsState): readonly { readonly student: Student; readonly room: string }[] {
   return [...students].flatMap(([student, { place, byHand }]) =>
     place !== null && isOnlooker(place) && !byHand ? [{ student, room: place.room }] : [],
   );
 }
 
-export function waitingIn({ students }: ClassState): readonly Student[] {
+export function waitingIn({ students }: MeetingsState): readonly Student[] {
   return [...students].filter(([, { place }]) => place === null).map(([student]) => student);
 }

@@ -1,7 +1,7 @@
 /** Decides who sits where: arrivals, seating, moves and the rotation between rounds. */
 import { hasSeats, type Outline } from '#shared/engine/game/outline.ts';
-import { done, refuse, type ClassDecision, type ClassRefusal, type DecisionContext } from '../../base/decision.ts';
-import type { ClassEvent, ClassState } from '../../base/class.ts';
+import { done, refuse, type ClassRefusal, type DecisionContext } from '../../base/decision.ts';
+import type { MeetingsDecision, MeetingsState, MeetingsEvent } from '../types.ts';
 import type { EnrolledStudent, SeatPlace, Student } from '../../base/people.ts';
 import {
   botSeatsIn,
@@ -21,16 +21,17 @@ import {
   type SeatingRules,
 } from './seating.ts';
 import { gameKindIn } from '../agenda/step-traits.ts';
+import { isSameSeat, promoted } from '../../people/leaving.ts';
 
 /** A bot's seat for a student who arrives during a game. Null if there is none, because only the instructor opens another room. */
-export function botSeatFor(outline: Outline, state: ClassState, student: Student): SeatPlace | null {
+export function botSeatFor(outline: Outline, state: MeetingsState, student: Student): SeatPlace | null {
   const boards = boardsOf(outline, state, false).filter(({ free }) => free.length > 0);
   return boards.length === 0
     ? null
     : (spreadOverRooms([student], boards, seatingRules(outline, state)).get(student) ?? null);
 }
 
-export function roomsToSeat(outline: Outline, state: ClassState, all: boolean): number {
+export function roomsToSeat(outline: Outline, state: MeetingsState, all: boolean): number {
   if (!hasSeats(outline) || returnsToBattles(state, all)) return 0;
   const waiting = toSeat(state, all).length;
   const boards = boardsOf(outline, state, all);
@@ -41,11 +42,11 @@ export function roomsToSeat(outline: Outline, state: ClassState, all: boolean): 
 }
 
 /** Whether seating only readmits the students who were sent to wait. A step of battles then seats them by itself. */
-function returnsToBattles(state: ClassState, all: boolean): boolean {
+function returnsToBattles(state: MeetingsState, all: boolean): boolean {
   return !all && gameKindIn(state.plan) === 'battles' && endWaiting(state).length > 0;
 }
 
-function seatingRules(outline: Outline, { settings: { room, leftovers } }: ClassState): SeatingRules {
+function seatingRules(outline: Outline, { settings: { room, leftovers } }: MeetingsState): SeatingRules {
   const { seats, armies } = outline;
   // In rooms sized to their group, a latecomer shares a seat that every size has, until the next game.
   return isSizedToGroup(outline, room)
@@ -53,20 +54,20 @@ function seatingRules(outline: Outline, { settings: { room, leftovers } }: Class
     : { seats: seats(room.armies), leftovers };
 }
 
-const toSeat = (state: ClassState, all: boolean): readonly Student[] =>
+const toSeat = (state: MeetingsState, all: boolean): readonly Student[] =>
   all ? [...state.students.keys()] : waitingIn(state);
 
 /** The existing rooms with their free seats. Empty if all students are seated again. */
-function boardsOf(outline: Outline, state: ClassState, all: boolean): readonly RoomVacancies[] {
+function boardsOf(outline: Outline, state: MeetingsState, all: boolean): readonly RoomVacancies[] {
   return all ? [] : state.rooms.map((room) => ({ room, free: botSeatsIn(outline, state, room) }));
 }
 
 export function seatStudents(
   outline: Outline,
-  state: ClassState,
+  state: MeetingsState,
   all: boolean,
   { fresh, playing }: DecisionContext,
-): ClassDecision {
+): MeetingsDecision {
   if (!hasSeats(outline)) return refuse('no-rooms');
   if (all && playing.size > 0) return refuse('game-on');
   if (returnsToBattles(state, all)) return done(...endWaiting(state));
@@ -80,14 +81,14 @@ export function seatStudents(
     ? companies(outline, students, fresh)
     : spreadOverRooms(students, boards, seatingRules(outline, state));
   return done(
-    ...(all ? state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })) : []),
-    ...fresh.map((room): ClassEvent => ({ type: 'roomed', room })),
-    ...[...places].map(([student, place]): ClassEvent => ({ type: 'placed', student, place })),
+    ...(all ? state.rooms.map((room): MeetingsEvent => ({ type: 'unroomed', room })) : []),
+    ...fresh.map((room): MeetingsEvent => ({ type: 'roomed', room })),
+    ...[...places].map(([student, place]): MeetingsEvent => ({ type: 'placed', student, place })),
   );
 }
 
 /** Between games, enlarges each room's game to give its onlookers seats. */
-export function growRoomGames(outline: Outline, state: ClassState): readonly ClassEvent[] {
+export function growRoomGames(outline: Outline, state: MeetingsState): readonly MeetingsEvent[] {
   if (!isSizedToGroup(outline, state.settings.room)) return [];
   return [...new Set(leftOver(state).map(({ room }) => room))]
     .flatMap((room) => [...seatGroup(outline, room, placesIn(state, room), false)])
@@ -95,7 +96,7 @@ export function growRoomGames(outline: Outline, state: ClassState): readonly Cla
 }
 
 /** Between games, those who were left over get the bots' seats: in their own room if possible, and otherwise in another. */
-export function replaceBots(outline: Outline, state: ClassState): readonly ClassEvent[] {
+export function replaceBots(outline: Outline, state: MeetingsState): readonly MeetingsEvent[] {
   const free = state.rooms.flatMap((room) =>
     botSeatsIn(outline, state, room).map((own): SeatPlace => ({ room, seat: own, role: 'player' })),
   );
@@ -125,7 +126,7 @@ function companies(
 
 function against(
   outline: Outline,
-  { rooms, students, settings }: ClassState,
+  { rooms, students, settings }: MeetingsState,
   student: Student,
   place: SeatPlace,
 ): ClassRefusal | null {
@@ -141,7 +142,7 @@ function against(
 }
 
 function againstSeatless(
-  students: ClassState['students'],
+  students: MeetingsState['students'],
   student: Student,
   { role, room }: SeatPlace,
 ): ClassRefusal | null {
@@ -153,11 +154,12 @@ function againstSeatless(
   return taken ? 'place-taken' : null;
 }
 
-function isSameSeat(a: SeatPlace | null, b: SeatPlace | null): boolean {
-  return a !== null && b !== null && a.room === b.room && a.seat === b.seat && a.seat !== null;
-}
-
-export function move(outline: Outline, state: ClassState, student: Student, place: SeatPlace | null): ClassDecision {
+export function move(
+  outline: Outline,
+  state: MeetingsState,
+  student: Student,
+  place: SeatPlace | null,
+): MeetingsDecision {
   if (!state.students.has(student)) return refuse('unknown-student');
   const reason = place === null ? null : against(outline, state, student, place);
   if (reason !== null) return refuse(reason);
@@ -165,12 +167,12 @@ export function move(outline: Outline, state: ClassState, student: Student, plac
 }
 
 /** A placement by the instructor. Automatic seating won't give the student a bot's seat or move them to another room. */
-export function placedByHand(student: Student, place: SeatPlace | null): ClassEvent {
+export function placedByHand(student: Student, place: SeatPlace | null): MeetingsEvent {
   return { type: 'placed', student, place, byHand: true };
 }
 
 /** Releases the students whom the instructor sent to the waiting room. They stay there only for the rest of the step. */
-export function endWaiting({ students }: ClassState): readonly ClassEvent[] {
+export function endWaiting({ students }: MeetingsState): readonly MeetingsEvent[] {
   return [...students].flatMap(([student, { place, byHand }]) =>
     place === null && byHand ? { type: 'placed', student, place } : [],
   );
@@ -178,49 +180,31 @@ export function endWaiting({ students }: ClassState): readonly ClassEvent[] {
 
 export function moveByHand(
   outline: Outline,
-  state: ClassState,
+  state: MeetingsState,
   student: Student,
   place: SeatPlace | null,
-): ClassDecision {
+): MeetingsDecision {
   const decision = move(outline, state, student, place);
   return decision.ok ? done(...promoted(state, student, place), placedByHand(student, place)) : decision;
 }
 
-export function swapStudents({ students }: ClassState, [one, other]: readonly [Student, Student]): ClassDecision {
+export function swapStudents({ students }: MeetingsState, [one, other]: readonly [Student, Student]): MeetingsDecision {
   const a = students.get(one);
   const b = students.get(other);
   if (!a || !b) return refuse('unknown-student');
   // Swapping two students who merely lack seats isn't `byHand`, which would keep them out of the game.
-  const moved = (student: Student, from: EnrolledStudent, { place }: EnrolledStudent): ClassEvent =>
+  const moved = (student: Student, from: EnrolledStudent, { place }: EnrolledStudent): MeetingsEvent =>
     from.byHand || [from.place, place].some((one) => one && !isOnlooker(one))
       ? placedByHand(student, place)
       : { type: 'placed', student, place };
   return done(moved(one, a, b), moved(other, b, a));
 }
 
-export function withdrawStudent(state: ClassState, student: Student, asks: boolean): readonly ClassEvent[] {
-  return [...promoted(state, student, null), { type: 'withdrew', student, asks }];
-}
-
-export function deletePeople(state: ClassState, who: readonly string[]): readonly ClassEvent[] {
-  return [...who.flatMap((one) => promoted(state, one, null)), { type: 'deleted', who }];
-}
-
-/** When the player of a pair leaves the seat, the partner becomes the player. */
-function promoted({ students }: ClassState, student: Student, to: SeatPlace | null): readonly ClassEvent[] {
-  const from = students.get(student)?.place ?? null;
-  if (from?.role !== 'player' || isSameSeat(from, to)) return [];
-  const second = [...students].find(
-    ([other, { place }]) => other !== student && place?.role === 'partner' && isSameSeat(place, from),
-  );
-  return second ? [{ type: 'placed', student: second[0], place: from }] : [];
-}
-
 /**
  * A round is the log's name for the games of one step. This begins the next, if the current one has been played. Unless it
  * `rotates`, everybody keeps their seat.
  */
-export function nextRoundIfPlayed(outline: Outline, state: ClassState, rotates = false): readonly ClassEvent[] {
+export function nextRoundIfPlayed(outline: Outline, state: MeetingsState, rotates = false): readonly MeetingsEvent[] {
   const isPlayed = state.played.some(({ round, assignment }) => round === state.round && assignment === undefined);
   if (!isPlayed) return [];
   const { room: settings } = state.settings;
@@ -232,6 +216,6 @@ export function nextRoundIfPlayed(outline: Outline, state: ClassState, rotates =
   });
   return [
     { type: 'round', round: state.round + 1 },
-    ...moves.map(([student, place]): ClassEvent => ({ type: 'placed', student, place })),
+    ...moves.map(([student, place]): MeetingsEvent => ({ type: 'placed', student, place })),
   ];
 }

@@ -4,11 +4,9 @@ import type { Outline } from '#shared/engine/game/outline.ts';
 import { armyOf, isProposer, type Seat } from '#shared/engine/game/seats.ts';
 import { otherRole } from '#shared/engine/room/battle-seating.ts';
 import { battleSettings, storySettings } from '#shared/engine/room/battle.ts';
-import { scoreOf, sumOf, TRICKS, type BattleScore } from '#shared/engine/room/battle-set.ts';
+import { scoreOf, sumOf, TRICKS } from '#shared/engine/room/battle-set.ts';
 import { rotationRing } from '#shared/engine/room/rotation.ts';
 import { defaultSettings, type RoomSettings } from '#shared/engine/room/settings.ts';
-import type { ClassEvent, ClassState } from '../../base/class.ts';
-import type { Activity, BattleScored } from '../../evidence/evidence.ts';
 import type { SeatPlace, Student } from '../../base/people.ts';
 import { areGamesPaused, agendaStepAt, stepId, isHeldBack, type BattlesStep } from '../agenda/agenda.ts';
 import { studentsOnSeat, isOnlooker, placesIn, type RoomPlaces } from '../rooms/seating.ts';
@@ -16,39 +14,10 @@ import { playActivityRules } from './playing.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { gameKindIn } from '../agenda/step-traits.ts';
 import { memo, withEntry } from '../../base/collections.ts';
-import type { ClassPart } from '../../base/part.ts';
+import type { MeetingsPart, MeetingsState, MeetingsEvent } from '../types.ts';
+import type { BattlesDeclaration, NextBattleEvent } from './types.ts';
 
-interface Battles {
-  state: {
-    /** Each room's current battle in this sitting, by the room's code. */
-    readonly battles?: ReadonlyMap<string, NextBattleEvent> | undefined;
-    /** The class's score in each step of this sitting. It outlasts the rooms. */
-    readonly scores?: ReadonlyMap<Activity, BattleScore> | undefined;
-    /** This sitting's battles note which rules each student keeps, and the referee and the discussion make use of that. */
-    readonly tracksRules?: true | undefined;
-  };
-  events: NextBattleEvent | BattleScored;
-}
-
-/** The room is seated for its next battle, and starts it as long as its last game is still `after`. */
-export interface NextBattleEvent {
-  readonly type: 'battle-set';
-  readonly room: string;
-  /** The room's battles are counted from 1, through all steps. */
-  readonly number: number;
-  readonly after: string | null;
-  /** The id of the step, and how many games the room has begun in it before this one. */
-  readonly step: string;
-  readonly earlier: number;
-}
-
-declare module '../../base/class.ts' {
-  interface DeclaredParts {
-    battlesPart: Battles;
-  }
-}
-
-export const battlesPart: ClassPart<Battles> = {
+export const battlesPart: MeetingsPart<BattlesDeclaration> = {
   state: {},
   events: {
     'battle-set': ({ battles }, event) => ({ battles: withEntry(battles, event.room, event) }),
@@ -89,21 +58,21 @@ export const battlesStepRules: StepRules<BattlesStep> = {
 };
 
 /** Whether the class is at a step of battles, and this room may start its next one. */
-export function startsBattles({ plan }: ClassState, room: string): boolean {
+export function startsBattles({ plan }: MeetingsState, room: string): boolean {
   return gameKindIn(plan) === 'battles' && !areGamesPaused(plan) && !isHeldBack(plan, room);
 }
 
-export const playsSets = ({ plan }: ClassState): boolean => 'sets' in (agendaStepAt(plan) ?? {});
+export const playsSets = ({ plan }: MeetingsState): boolean => 'sets' in (agendaStepAt(plan) ?? {});
 
 /** The story's scenes come first, if the step has them. */
-export function settingsOfBattle(outline: Outline, { plan }: ClassState, earlier: number): RoomSettings {
+export function settingsOfBattle(outline: Outline, { plan }: MeetingsState, earlier: number): RoomSettings {
   const step = agendaStepAt(plan) ?? {};
   const scene = 'story' in step ? outline.story?.scenes[earlier] : undefined;
   return scene === undefined ? battleSettings(outline, 'sets' in step) : storySettings(outline, scene);
 }
 
 /** Whether the next battle begins a later set. Players then keep their roles, and so meet each trick from the other side. */
-function followsSet({ story }: Outline, { plan }: ClassState, earlier: number): boolean {
+function followsSet({ story }: Outline, { plan }: MeetingsState, earlier: number): boolean {
   const step = agendaStepAt(plan) ?? {};
   const fought = earlier - ('story' in step ? (story?.scenes.length ?? 0) : 0);
   return 'sets' in step && fought > 0 && fought % TRICKS.length === 0;
@@ -112,7 +81,7 @@ function followsSet({ story }: Outline, { plan }: ClassState, earlier: number): 
 const PARTS = memo<readonly Seat[]>();
 
 /** The seats in play in a room's battle, after `earlier` battles in this step. A story omits some. */
-function partsOf(outline: Outline, state: ClassState, earlier: number): readonly Seat[] {
+function partsOf(outline: Outline, state: MeetingsState, earlier: number): readonly Seat[] {
   return PARTS([state.plan, outline, earlier], () => {
     const { story, armies } = settingsOfBattle(outline, state, earlier);
     return rotationRing(outline, armies).filter((seat) => story === undefined || outline.story?.seats.includes(seat));
@@ -120,12 +89,12 @@ function partsOf(outline: Outline, state: ClassState, earlier: number): readonly
 }
 
 /** The room's latest battle, unless it belongs to an earlier step. */
-export function currentBattle(state: ClassState, room: string): NextBattleEvent | undefined {
+export function currentBattle(state: MeetingsState, room: string): NextBattleEvent | undefined {
   const last = state.battles?.get(room);
   return last?.step === stepId(state.plan) ? last : undefined;
 }
 
-const placed = (student: Student, place: SeatPlace | null): ClassEvent => ({ type: 'placed', student, place });
+const placed = (student: Student, place: SeatPlace | null): MeetingsEvent => ({ type: 'placed', student, place });
 
 /** The best free seat for a newcomer. It first balances people between the two roles, and then spreads them over the armies. */
 function bestSeat(free: readonly Seat[], taken: readonly Seat[]): Seat | undefined {
@@ -155,7 +124,7 @@ interface RoomSeats {
   readonly taken: Seat[];
 }
 
-const seatsOf = (outline: Outline, state: ClassState, room: string): RoomSeats => ({
+const seatsOf = (outline: Outline, state: MeetingsState, room: string): RoomSeats => ({
   room,
   parts: partsOf(outline, state, currentBattle(state, room)?.earlier ?? 0),
   taken: seatsTaken(placesIn(state, room)),
@@ -191,10 +160,10 @@ function seatAmong(
  */
 export function seatWaiting(
   outline: Outline,
-  state: ClassState,
+  state: MeetingsState,
   { isAround, mayTake }: LiveAttendance,
   fresh: readonly string[],
-): { readonly events: readonly ClassEvent[]; readonly lacking: number } {
+): { readonly events: readonly MeetingsEvent[]; readonly lacking: number } {
   if (gameKindIn(state.plan) !== 'battles' || areGamesPaused(state.plan)) return { events: [], lacking: 0 };
   const waiting = [...state.students].flatMap(([student, { place, byHand }]) =>
     (place === null || isOnlooker(place)) && !byHand && isAround(student) ? [student] : [],
@@ -206,7 +175,7 @@ export function seatWaiting(
   const seated = seatAmong(waiting, rooms, mayTake, (a, b) => isSpare(a) - isSpare(b) || byFewest(a, b));
   return {
     events: [
-      ...fresh.map((room): ClassEvent => ({ type: 'roomed', room })),
+      ...fresh.map((room): MeetingsEvent => ({ type: 'roomed', room })),
       ...[...seated].map((one) => placed(...one)),
     ],
     lacking: Math.ceil((waiting.length - seated.size) / partsOf(outline, state, 0).length),
@@ -220,7 +189,7 @@ export function seatWaiting(
  */
 function regroup(
   outline: Outline,
-  state: ClassState,
+  state: MeetingsState,
   room: string,
   { isPlaying, mayTake }: LiveAttendance,
 ): ReadonlyMap<Student, SeatPlace> {
@@ -254,10 +223,10 @@ function regroup(
  */
 export function decideNextBattle(
   outline: Outline,
-  state: ClassState,
+  state: MeetingsState,
   { room, after }: Pick<NextBattleEvent, 'room' | 'after'>,
   attendance: LiveAttendance,
-): readonly ClassEvent[] {
+): readonly MeetingsEvent[] {
   const last = currentBattle(state, room);
   const before = placesIn(state, room);
   if (!startsBattles(state, room) || last?.after === after) return [];
@@ -285,7 +254,7 @@ export function decideNextBattle(
     );
     if (seat !== undefined) seats.set(student, seat);
   }
-  const moves = [...before].flatMap(([student, place]): ClassEvent[] => {
+  const moves = [...before].flatMap(([student, place]): MeetingsEvent[] => {
     // A partner whom the instructor has placed follows their player.
     const [player] = place.role === 'partner' ? studentsOnSeat(before, place.seat, 'player') : [student];
     const seat = seats.get(player ?? '');

@@ -4,7 +4,6 @@ import { campaignOutline, type Outlined, type Outline } from '#shared/engine/gam
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { CAMPAIGN_PACES, newSeed } from '#shared/engine/room/campaign.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
-import type { ClassEvent, ClassState, CommandOf } from '../../base/class.ts';
 import type { SeatPlace, Student } from '../../base/people.ts';
 import { areGamesPaused, stepId, isHeldBack, type MissionsStep } from '../agenda/agenda.ts';
 import {
@@ -28,48 +27,12 @@ import { gameKindIn } from '../agenda/step-traits.ts';
 import { playActivityRules } from './playing.ts';
 import { withEntry } from '../../base/collections.ts';
 import { nextRoundIfPlayed } from '../rooms/seats.ts';
-import type { ClassPart, Deciding } from '../../base/part.ts';
+import type { OfType } from '../../base/part.ts';
+import type { MeetingsContext, MeetingsPart, MeetingsState, MeetingsEvent, MeetingsInternalCommand } from '../types.ts';
 import { done } from '../../base/decision.ts';
+import type { NightsDeclaration } from './types.ts';
 
-interface Missions {
-  state: {
-    /** Each room's current night, by the room's code. */
-    readonly missions: ReadonlyMap<string, NextNightEvent>;
-  };
-  /** A room is ready for its next night. `present`: the students who have the class open. */
-  internalCommands: {
-    readonly type: 'next-mission';
-    readonly room: string;
-    readonly after: string | null;
-    readonly present: readonly Student[];
-  };
-  events: NextNightEvent;
-}
-
-/** The room is seated for this night. It starts the night as long as its last game is still `after`. */
-export interface NextNightEvent {
-  readonly type: 'mission-set';
-  readonly room: string;
-  readonly number: number;
-  readonly after: string | null;
-  /** Missing if an earlier release played its ladder of missions. */
-  readonly campaign?: true;
-  /** These become the room's settings, if its campaign has them. `road` is there whenever the agenda has `roads`. */
-  readonly road?: string;
-  readonly clock?: string;
-  /** Identifies the step and its `firstNight`, if it has one, so that the room goes to that night only once. */
-  readonly opening?: string;
-  /** In stored logs, the student who commanded the red army for this night only. */
-  readonly drafted?: Student;
-}
-
-declare module '../../base/class.ts' {
-  interface DeclaredParts {
-    missionsPart: Missions;
-  }
-}
-
-export const missionsPart: ClassPart<Missions> = {
+export const missionsPart: MeetingsPart<NightsDeclaration> = {
   state: { missions: new Map() },
   internalCommands: {
     'next-mission': (state, command, { protocols }) => done(...decideNextNight(protocols, state, command)),
@@ -93,7 +56,7 @@ export const missionsStepRules: StepRules<MissionsStep> = {
   activity: playActivityRules,
 };
 
-function prepare(state: ClassState, _step: unknown, context: Deciding): readonly ClassEvent[] {
+function prepare(state: MeetingsState, _step: unknown, context: MeetingsContext): readonly MeetingsEvent[] {
   const { protocols, protocol, inTurn } = context;
   return inTurn(
     state,
@@ -104,7 +67,7 @@ function prepare(state: ClassState, _step: unknown, context: Deciding): readonly
 }
 
 /** Sets the meeting's protocol up for the nearest number of armies that its campaign allows. */
-function fitArmies(outline: Outline, protocols: Outlined, { settings }: ClassState): readonly ClassEvent[] {
+function fitArmies(outline: Outline, protocols: Outlined, { settings }: MeetingsState): readonly MeetingsEvent[] {
   const { least, most } = campaignOutline(protocols, outline).armies;
   const armies = Math.min(most, Math.max(least, settings.room.armies));
   return armies === settings.room.armies
@@ -113,12 +76,12 @@ function fitArmies(outline: Outline, protocols: Outlined, { settings }: ClassSta
 }
 
 /** Resets the settings if they name a lesson, because an earlier step's lesson may have had another number of armies. */
-function withoutLesson(outline: Outline, { settings }: ClassState): readonly ClassEvent[] {
+function withoutLesson(outline: Outline, { settings }: MeetingsState): readonly MeetingsEvent[] {
   if (settings.room.lesson === undefined) return [];
   return [{ type: 'settled', settings: { ...settings, room: defaultSettings(outline) } }];
 }
 
-function label({ missions }: ClassState, room: string): { night: number } | undefined {
+function label({ missions }: MeetingsState, room: string): { night: number } | undefined {
   const set = missions.get(room);
   return set && { night: set.number };
 }
@@ -126,21 +89,21 @@ function label({ missions }: ClassState, room: string): { night: number } | unde
 /** Once every room has this many more students than seats, latecomers wait for a new room. */
 const MAX_EXTRA = 2;
 
-export function isOnCampaign({ plan }: ClassState): boolean {
+export function isOnCampaign({ plan }: MeetingsState): boolean {
   return gameKindIn(plan) === 'nights';
 }
 
-export function startsNights(state: ClassState, room: string): boolean {
+export function startsNights(state: MeetingsState, room: string): boolean {
   return isOnCampaign(state) && !areGamesPaused(state.plan) && !isHeldBack(state.plan, room);
 }
 
 /** Whether the students who wait for a seat at the start of a campaign get rooms of their own. */
-function needsRooms(outline: Outline, state: ClassState): boolean {
+function needsRooms(outline: Outline, state: MeetingsState): boolean {
   return state.rooms.length === 0 || waitingIn(state).length - freeSeatCount(outline, state) >= FEWEST_IN_NEW_ROOM;
 }
 
 /** A latecomer takes a bot's seat in the smallest room that has people, or else partners a player until the next night. */
-export function latecomerPlace(outline: Outline, state: ClassState): SeatPlace | null {
+export function latecomerPlace(outline: Outline, state: MeetingsState): SeatPlace | null {
   const rooms = state.rooms
     .map((room) => ({ room, places: placesIn(state, room) }))
     .sort((a, b) => Number(a.places.size === 0) - Number(b.places.size === 0) || a.places.size - b.places.size);
@@ -155,9 +118,9 @@ export function latecomerPlace(outline: Outline, state: ClassState): SeatPlace |
 
 export function decideNextNight(
   protocols: Outlined,
-  state: ClassState,
-  { room, after, present }: CommandOf<'next-mission'>,
-): readonly ClassEvent[] {
+  state: MeetingsState,
+  { room, after, present }: OfType<MeetingsInternalCommand, 'next-mission'>,
+): readonly MeetingsEvent[] {
   const last = state.missions.get(room);
   if (!startsNights(state, room) || !state.rooms.includes(room) || last?.after === after) return [];
   const outline = outlineInPlay(protocols, state);
@@ -174,7 +137,7 @@ export function decideNextNight(
   return [
     ...[...next]
       .filter(([student, place]) => place !== state.students.get(student)?.place)
-      .map(([student, place]): ClassEvent => ({ type: 'placed', student, place })),
+      .map(([student, place]): MeetingsEvent => ({ type: 'placed', student, place })),
     {
       type: 'mission-set',
       room,
@@ -192,7 +155,7 @@ export function decideNextNight(
 /** The room's drafted commander, with the place to which they return: a free seat, or else beside a player. */
 export function commanderToReseat(
   outline: Outline,
-  state: ClassState,
+  state: MeetingsState,
   room: string,
 ): { student: Student; place: SeatPlace } | null {
   const places = placesIn(state, room);
@@ -205,7 +168,7 @@ export function commanderToReseat(
 
 function nextPlaces(
   outline: Outline,
-  state: ClassState,
+  state: MeetingsState,
   room: string,
   present: readonly Student[],
   rotate: boolean,
@@ -226,14 +189,14 @@ function nextPlaces(
 }
 
 /** The onlookers in other rooms who could play here. */
-function leftOverElsewhere(state: ClassState, room: string, present: readonly Student[]): readonly Student[] {
+function leftOverElsewhere(state: MeetingsState, room: string, present: readonly Student[]): readonly Student[] {
   return leftOver(state)
     .filter((one) => one.room !== room && present.includes(one.student))
     .map(({ student }) => student);
 }
 
 /** Gives the free seats to those in the room who have none, then to waiting students, and then to other rooms' onlookers. */
-function withLatecomers(outline: Outline, state: ClassState, room: string, present: readonly Student[]): RoomPlaces {
+function withLatecomers(outline: Outline, state: MeetingsState, room: string, present: readonly Student[]): RoomPlaces {
   const places = placesIn(state, room);
   const back = commanderToReseat(outline, state, room);
   if (back !== null) places.set(back.student, back.place);
@@ -261,7 +224,7 @@ function withLatecomers(outline: Outline, state: ClassState, room: string, prese
   return places;
 }
 
-function freeSeats(outline: Outline, { settings: { room } }: ClassState, places: RoomPlaces): Seat[] {
+function freeSeats(outline: Outline, { settings: { room } }: MeetingsState, places: RoomPlaces): Seat[] {
   return outline.seats(room.armies).filter((seat) => studentsOnSeat(places, seat, 'player').length === 0);
 }
 
@@ -273,11 +236,11 @@ function leastShared(places: RoomPlaces): SeatPlace | null {
   return place === undefined ? null : { ...place, role: 'partner' };
 }
 
-function freeSeatCount(outline: Outline, state: ClassState): number {
+function freeSeatCount(outline: Outline, state: MeetingsState): number {
   const seats = usualSize(outline, state);
   return state.rooms.reduce((sum, room) => sum + Math.max(0, seats - placesIn(state, room).size), 0);
 }
 
-function usualSize(outline: Outline, { settings: { room } }: ClassState): number {
+function usualSize(outline: Outline, { settings: { room } }: MeetingsState): number {
   return isSizedToGroup(outline, room) ? GROUP_SIZE.usual : outline.seats(room.armies).length;
 }

@@ -9,11 +9,11 @@ import { anySettingsSchema } from '#shared/engine/room/settings-schema.ts';
 import { defaultSettings, type RoomSettings } from '#shared/engine/room/settings.ts';
 import { botSeatFor, move, nextRoundIfPlayed } from '../rooms/seats.ts';
 import { eventsOf } from '../../base/decision.ts';
-import type { ClassEvent, ClassState } from '../../base/class.ts';
 import type { PlayStep } from '../agenda/agenda.ts';
 import type { ClassProtocol } from '../../base/protocol.ts';
 import { commanderToReseat } from './nights.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
+import type { MeetingsState, MeetingsEvent } from '../types.ts';
 
 export const play: StepRules<PlayStep> = {
   schema: (protocols) =>
@@ -37,7 +37,7 @@ export const play: StepRules<PlayStep> = {
 };
 
 /** Reseats the students who still command the red army because the campaign ended on the night for which they were drafted. */
-export function reseatCommanders(outline: Outline, state: ClassState): readonly ClassEvent[] {
+export function reseatCommanders(outline: Outline, state: MeetingsState): readonly MeetingsEvent[] {
   return state.rooms.flatMap((room) => {
     const back = commanderToReseat(outline, state, room);
     return back === null ? [] : eventsOf(move(outline, state, back.student, back.place));
@@ -45,7 +45,11 @@ export function reseatCommanders(outline: Outline, state: ClassState): readonly 
 }
 
 /** Gives the rooms the step's settings, unless they have them already or those belong to another protocol. */
-export function applyStepSettings(protocol: ClassProtocol, state: ClassState, step: PlayStep): readonly ClassEvent[] {
+export function applyStepSettings(
+  protocol: ClassProtocol,
+  state: MeetingsState,
+  step: PlayStep,
+): readonly MeetingsEvent[] {
   const room = step.settings ?? lessonSettings(protocol, state, step.lesson);
   const fits = room !== null && protocolIdOf(room) === protocolIdOf(state.settings.room);
   return fits ? [{ type: 'settled', settings: { ...state.settings, room } }] : [];
@@ -53,7 +57,7 @@ export function applyStepSettings(protocol: ClassProtocol, state: ClassState, st
 
 function lessonSettings(
   protocol: ClassProtocol,
-  { lessons, settings: { room } }: ClassState,
+  { lessons, settings: { room } }: MeetingsState,
   id: PlayStep['lesson'],
 ): RoomSettings | null {
   if (id === null) {

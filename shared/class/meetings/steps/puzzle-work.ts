@@ -2,12 +2,12 @@
 import type { Outline, Outlined } from '#shared/engine/game/outline.ts';
 import { protocolIdOf, protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { classPuzzlesOf, type PuzzleId } from '#shared/learning/puzzles/puzzles.ts';
-import type { ClassState } from '../../base/class.ts';
 import { namedPuzzle } from '../agenda/agenda.ts';
 import { protocolOfSitting, sittingOf } from '../sittings.ts';
+import type { MeetingsState } from '../types.ts';
 
 /** Unless a step names one, each meeting on a protocol has that protocol's next puzzle. */
-export function defaultPuzzle(outline: Outline, state: ClassState, sitting = state.meeting): PuzzleId | undefined {
+export function defaultPuzzle(outline: Outline, state: MeetingsState, sitting = state.meeting): PuzzleId | undefined {
   const puzzles = classPuzzlesOf(outline);
   const before = state.term.ended.slice(0, sitting - 1);
   const subjects = new Map(before.map((one, i) => [sittingOf(state, i + 1).meeting, protocolIdOf(one)]));
@@ -17,7 +17,7 @@ export function defaultPuzzle(outline: Outline, state: ClassState, sitting = sta
   return puzzles[earlier.length % puzzles.length];
 }
 
-export function stepPuzzleOf(outline: Outline, state: ClassState, at = state.plan.at): PuzzleId {
+export function stepPuzzleOf(outline: Outline, state: MeetingsState, at = state.plan.at): PuzzleId {
   const puzzle = namedPuzzle({ ...state.plan, at }) ?? defaultPuzzle(outline, state);
   if (puzzle === undefined) throw new RangeError(`${outline.id} has no puzzle for a warm-up`);
   return puzzle;
@@ -26,7 +26,7 @@ export function stepPuzzleOf(outline: Outline, state: ClassState, at = state.pla
 /** Undefined unless the activity is a warm-up. */
 export function activityPuzzleOf(
   protocols: Outlined,
-  state: ClassState,
+  state: MeetingsState,
   sitting: number,
   activity: string,
 ): PuzzleId | undefined {

@@ -4,35 +4,36 @@ import type { Outline, Outlined } from '#shared/engine/game/outline.ts';
 import type { Named } from '#shared/engine/game/protocol-id.ts';
 import { number, seat, wholeNumber } from '#shared/engine/game/schemas.ts';
 import { allConcepts } from '#shared/learning/questions/concepts.ts';
-import type { ClassEvent, ClassState, StudentCommand, ClassCommand } from '../../base/class.ts';
 import { AGENDA_LIMITS, type SlidePosition, type StepView, type StoredStep } from '../agenda/agenda.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../../base/questions.ts';
 import type { SettingsSources } from '#shared/engine/room/settings-schema.ts';
 import type { OpenActivity } from '../participation/counting.ts';
-import type { Activity, ActivityDetail, StepActivity, Work, Portfolio } from '../../evidence/evidence.ts';
+import type { StepActivity, Work, Portfolio } from '../../evidence/evidence.ts';
+import type { Activity, ActivityDetail } from '../../base/activities.ts';
 import type { SeatPlace, Student } from '../../base/people.ts';
-import type { Deciding } from '../../base/part.ts';
+import type { OfType } from '../../base/part.ts';
+import type { MeetingsContext, MeetingsState, MeetingsEvent, StudentCommand, MeetingsCommand } from '../types.ts';
 import type { ClassGameEntry } from '../rooms/games.ts';
 
 /** How something that students answer gets into their marks. Games are marked from their records instead. */
 export interface ActivityRules {
   readonly kind: StepActivity;
-  /** What the students can take part in at the moment. `marks/counting.ts` says when that counts. */
-  open(state: ClassState): OpenActivity | null;
+  /** What the students can take part in at the moment. `participation/counting.ts` says when that counts. */
+  open(state: MeetingsState): OpenActivity | null;
   /** The students who have missed it so far, if the instructor says now that it counts. */
-  expected(state: ClassState): readonly Student[];
+  expected(state: MeetingsState): readonly Student[];
   /** Whether a student has begun the activity in this meeting, even if their stored work doesn't show that yet. */
-  isBegun?(outline: Outline, state: ClassState): boolean;
+  isBegun?(outline: Outline, state: MeetingsState): boolean;
   /** The events that end the activity when the class leaves the step, in either direction. */
-  close(outline: Outline, state: ClassState, now: number): readonly ClassEvent[];
+  close(outline: Outline, state: MeetingsState, now: number): readonly MeetingsEvent[];
   /** The portfolio, with the answers that the step keeps in its own state during a sitting. */
-  file?(state: ClassState): Portfolio;
+  file?(state: MeetingsState): Portfolio;
   /** The possible names of the activity that this command answers. They are used to explain a miss by a late answer. */
   answeredBy(command: StudentCommand): readonly Activity[];
   /** The activity's entry in a student's list of activities. */
   describe(
     protocols: Outlined,
-    state: ClassState,
+    state: MeetingsState,
     of: { sitting: number; activity: Activity; work: Work },
   ): ActivityDetail;
 }
@@ -51,20 +52,20 @@ export interface StepRules<Step> {
   /** Present if the step's traits say that the rooms play games. */
   readonly games?: {
     /** Gets the rooms ready. No game is running. */
-    prepare(state: ClassState, step: Step, context: Deciding): readonly ClassEvent[];
+    prepare(state: MeetingsState, step: Step, context: MeetingsContext): readonly MeetingsEvent[];
     /** Whether the waiting students are then seated. */
-    seats(outline: Outline, state: ClassState): boolean;
+    seats(outline: Outline, state: MeetingsState): boolean;
     /** The place of a student who arrives during the games. Null if they have to wait. */
-    latecomer(outline: Outline, state: ClassState, student: Student): SeatPlace | null;
+    latecomer(outline: Outline, state: MeetingsState, student: Student): SeatPlace | null;
     /** What a game that begins in this room is called. */
-    label?(state: ClassState, room: string): Pick<ClassGameEntry, 'night' | 'battle'> | undefined;
+    label?(state: MeetingsState, room: string): Pick<ClassGameEntry, 'night' | 'battle'> | undefined;
   };
   /** Called just before the class goes to the step at this index. */
-  approach?(state: ClassState, at: number, context: Deciding): readonly ClassEvent[];
+  approach?(state: MeetingsState, at: number, context: MeetingsContext): readonly MeetingsEvent[];
   /** Called when the class arrives at the step or returns to it, and when the current step is edited. */
-  enter?(state: ClassState, step: Step, context: Deciding): readonly ClassEvent[];
+  enter?(state: MeetingsState, step: Step, context: MeetingsContext): readonly MeetingsEvent[];
   /** If the command opens a question at this step, where the host finds it. */
-  subject?(state: ClassState, command: ClassCommand): SubjectSource | null;
+  subject?(state: MeetingsState, command: OfType<MeetingsCommand, 'discuss' | 'open-moment'>): SubjectSource | null;
   /** The step in the next meeting's agenda, or null to leave it out. By default it is repeated. */
   repeat?(step: Step): StoredStep | null;
 }

@@ -8,6 +8,8 @@ import {
   AGENDA_LIMITS,
   namedConcept,
   stepId,
+  agendaStepAt,
+  gamesAt,
   type MeetingStep,
   type StepKind,
   type StepOf,
@@ -23,9 +25,10 @@ import { discussStepRules, discussionPart, voteStepRules } from './vote.ts';
 import { warmUpStepRules, warmUpPart } from './warm-up.ts';
 import type { SettingsSources } from '#shared/engine/room/settings-schema.ts';
 import { countingStatusOf, type CountingStatus, type OpenActivity } from '../participation/counting.ts';
-import type { ClassState } from '../../base/class.ts';
 import type { Portfolio } from '../../evidence/evidence.ts';
 import { battlesStepRules, battlesPart } from './battles.ts';
+import type { MeetingsState } from '../types.ts';
+import type { Student, SeatPlace } from '../../base/people.ts';
 
 const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
   arrive: { schema: () => stepSchema('arrive', {}), activity: null },
@@ -41,7 +44,7 @@ const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
   end: endStepRules,
 };
 
-export const STEP_PARTS = { warmUpPart, battlesPart, missionsPart, discussionPart, ticketPart };
+export const STEP_PARTS = [warmUpPart, battlesPart, missionsPart, discussionPart, ticketPart];
 
 export const STEP_KINDS = Object.keys(STEP_RULES) as readonly StepKind[];
 
@@ -53,15 +56,21 @@ export function rulesOf(step: StoredStep | undefined): Partial<StepRules<StoredS
 
 export const ACTIVITY_RULES: readonly ActivityRules[] = STEP_KINDS.flatMap((kind) => STEP_RULES[kind].activity ?? []);
 
-export function openActivity(state: ClassState): OpenActivity | null {
+export function openActivity(state: MeetingsState): OpenActivity | null {
   return rulesOf(state.plan.steps[state.plan.at]).activity?.open(state) ?? null;
 }
 
+/** If the rooms are playing, their step finds a place for a student who arrives. */
+export function placeForLatecomer(outline: Outline, state: MeetingsState, student: Student): SeatPlace | null {
+  const { plan } = state;
+  return rulesOf(agendaStepAt(plan, gamesAt(plan))).games?.latecomer(outline, state, student) ?? null;
+}
+
 /** The students' work, including the current sitting's work that is still kept in the steps' own state. */
-export const fullPortfolio = (state: ClassState): Portfolio =>
+export const fullPortfolio = (state: MeetingsState): Portfolio =>
   ACTIVITY_RULES.reduce((portfolio, rules) => rules.file?.({ ...state, portfolio }) ?? portfolio, state.portfolio);
 
-export const countingAt = (state: ClassState, now: number): CountingStatus | null =>
+export const countingAt = (state: MeetingsState, now: number): CountingStatus | null =>
   countingStatusOf(state, openActivity(state), now);
 
 export function hasOtherConcept(outline: Outline, step: StoredStep): boolean {

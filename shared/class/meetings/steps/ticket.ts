@@ -1,74 +1,35 @@
-/** The exit ticket, and the wrap-up during which it can be finished. `questions/quiz.ts` poses and marks its questions. */
+/** The exit ticket, and the wrap-up during which it can be finished. `ticket/ticket-quiz.ts` poses and marks its questions. */
 import * as v from 'valibot';
-import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
+import { allConcepts } from '#shared/learning/questions/concepts.ts';
 import type { StepBase, TicketStep } from '../agenda/agenda.ts';
-import { parseQuizId } from '../../evidence/evidence.ts';
-import {
-  QUESTION_LIMITS,
-  type KeyedOwn,
-  type QuizEntry,
-  type QuizCommand,
-  type Quizzes,
-} from '../../base/questions.ts';
-import { closeTicket, decideQuiz, hasSeenTicket, quizAtStep } from '../../evidence/quiz.ts';
+import { QUESTION_LIMITS } from '../../base/questions.ts';
+import { closeTicket, hasSeenTicket, decideTicket } from '../ticket/ticket-quiz.ts';
 import { ownQuestionSchema, stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
-import { withEntry } from '../../base/collections.ts';
-import type { ClassPart, StudentContext } from '../../base/part.ts';
-import type { ClassState } from '../../base/class.ts';
-import type { ClassDecision } from '../../base/decision.ts';
+import { refuse, done } from '../../base/decision.ts';
+import type { MeetingsPart } from '../types.ts';
+import type { TicketDeclaration } from './types.ts';
 
-interface Tickets {
-  state: { readonly quizzes: Quizzes };
-  studentCommands: QuizCommand;
-  events:
-    | (QuizEntry & { readonly type: 'posed'; readonly quiz: string })
-    /** `index` counts the quiz's questions from 0. */
-    | { readonly type: 'skipped'; readonly quiz: string; readonly index: number }
-    | {
-        readonly type: 'ticket-begun';
-        readonly size: number;
-        readonly concepts?: readonly Concept[];
-        readonly questions?: readonly KeyedOwn[];
-      };
-}
-
-declare module '../../base/class.ts' {
-  interface DeclaredParts {
-    ticketPart: Tickets;
-  }
-}
-
-export const ticketPart: ClassPart<Tickets> = {
-  state: { quizzes: new Map() },
+export const ticketPart: MeetingsPart<TicketDeclaration> = {
+  state: {},
+  commands: {
+    'release-keys'({ ticketKeys }, { meeting }) {
+      const keys = ticketKeys?.[meeting];
+      if (keys === undefined) return refuse('not-offered');
+      return keys === 'released' ? done() : done({ type: 'keys-released', meeting });
+    },
+  },
   studentCommands: { pose: decideTicket, skip: decideTicket, pick: decideTicket },
   events: {
-    posed({ quizzes }, event) {
-      const posed = 'own' in event ? { own: event.own } : { concept: event.concept, seed: event.seed };
-      const timed = event.at === undefined ? posed : { ...posed, at: event.at };
-      return { quizzes: withEntry(quizzes, event.quiz, [...(quizzes.get(event.quiz) ?? []), timed]) };
-    },
-    skipped({ quizzes }, { quiz, index }) {
-      const posed = (quizzes.get(quiz) ?? []).map((one, i): QuizEntry =>
-        i === index ? { ...one, skipped: true } : one,
-      );
-      return { quizzes: withEntry(quizzes, quiz, posed) };
-    },
     'ticket-begun'({ term, meeting }, { size, concepts, questions }) {
       const ticketSizes = { ...term.ticketSizes, [meeting]: size };
       const ticketQuestions = { ...term.ticketQuestions, ...(questions && { [meeting]: questions }) };
       const focus = concepts && { ticketConcepts: { ...term.ticketConcepts, [meeting]: concepts } };
       return { term: { ...term, ticketSizes, ticketQuestions, ...focus } };
     },
+    'keys-sealed': ({ ticketKeys }, { meeting }) => ({ ticketKeys: { ...ticketKeys, [meeting]: 'sealed' } }),
+    'keys-released': ({ ticketKeys }, { meeting }) => ({ ticketKeys: { ...ticketKeys, [meeting]: 'released' } }),
   },
-  trim: ({ quizzes, deleted }) => ({
-    quizzes: new Map([...quizzes].filter(([id]) => !deleted.has(parseQuizId(id).who))),
-  }),
 };
-
-function decideTicket(state: ClassState, command: QuizCommand, from: StudentContext): ClassDecision {
-  const { protocols, protocol, holder, now } = from;
-  return decideQuiz(protocols, state, quizAtStep(protocol.outline, state, holder, now), command);
-}
 
 const answering: ActivityRules = {
   kind: 'ticket',

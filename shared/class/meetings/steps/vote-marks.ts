@@ -1,13 +1,13 @@
 /** What a vote adds to the marks: participation however it ends, and evidence once its answer is revealed. */
 import type { Discussion } from '../discussion/discussion.ts';
-import type { ClassEvent, ClassState } from '../../base/class.ts';
 import { workIn, type Evidence } from '../../evidence/evidence.ts';
 import type { Student } from '../../base/people.ts';
 import { currentDiscussion, isWatchingFilm, wasRevealed } from '../discussion/open-discussion.ts';
 import { closeActivity, offerActivity, type OpenActivity } from '../participation/counting.ts';
 import { isOnlyPlay } from '../agenda/step-traits.ts';
+import type { MeetingsState, MeetingsEvent } from '../types.ts';
 
-export function voteActivityOf(state: ClassState): OpenActivity | null {
+export function voteActivityOf(state: MeetingsState): OpenActivity | null {
   const vote = currentDiscussion(state);
   const { since } = state.plan;
   if (vote === null || isOnlyPlay(state.plan.steps)) return null;
@@ -16,17 +16,17 @@ export function voteActivityOf(state: ClassState): OpenActivity | null {
 }
 
 /** The participation events for leaving a vote unrevealed. Under the legacy rule, only a revealed vote counts. */
-export function leaveVote(state: ClassState, now: number): readonly ClassEvent[] {
+export function leaveVote(state: MeetingsState, now: number): readonly MeetingsEvent[] {
   const vote = currentDiscussion(state);
   if (vote === null || vote.stage === 'revealed' || state.term.counted?.[state.meeting] === undefined) return [];
   return participation(state, vote, now);
 }
 
 /** The events for revealing a vote's answer. Evidence is stored only at this point, because students can read their own. */
-export function revealVote(state: ClassState, vote: Discussion, now: number): readonly ClassEvent[] {
+export function revealVote(state: MeetingsState, vote: Discussion, now: number): readonly MeetingsEvent[] {
   const { number, meeting, question, origin, first, seen } = vote;
   const scope = { meeting };
-  const observed = [...first].flatMap(([who, option]): ClassEvent[] => {
+  const observed = [...first].flatMap(([who, option]): MeetingsEvent[] => {
     // These students faced this position in their game, and that move is already their evidence.
     if (origin?.similar === false && origin.students.includes(who)) return [];
     const misconception = question.explanation.misconceptions[option];
@@ -44,7 +44,7 @@ export function revealVote(state: ClassState, vote: Discussion, now: number): re
   return [...participation(state, vote, now), ...(seen === true ? [] : observed)];
 }
 
-function participation(state: ClassState, vote: Discussion, now: number): readonly ClassEvent[] {
+function participation(state: MeetingsState, vote: Discussion, now: number): readonly MeetingsEvent[] {
   if (isOnlyPlay(state.plan.steps)) return [];
   const { number, meeting, first, second, seen } = vote;
   const event = { type: 'participated', scope: { meeting }, activity: `vote ${number}` } as const;
@@ -62,11 +62,11 @@ function participation(state: ClassState, vote: Discussion, now: number): readon
   ];
 }
 
-export function isVoteInMarks({ portfolio }: ClassState, { meeting, number }: Discussion): boolean {
+export function isVoteInMarks({ portfolio }: MeetingsState, { meeting, number }: Discussion): boolean {
   return [...workIn(portfolio, { meeting }).values()].some(({ activities }) => `vote ${number}` in activities);
 }
 
-export function expectedVoters({ students }: ClassState): readonly Student[] {
+export function expectedVoters({ students }: MeetingsState): readonly Student[] {
   const seated = [...students].flatMap(([student, { place }]) => (place === null ? [] : [student]));
   return seated.length > 0 ? seated : [...students.keys()];
 }

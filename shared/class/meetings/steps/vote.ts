@@ -11,7 +11,7 @@ import {
 } from '../agenda/agenda.ts';
 import { questionOnConcept } from '../discussion/concept-question.ts';
 import { discussionWithReasons } from '../discussion/reason-views.ts';
-import { keyOwnQuestion, withoutKey, type ClassQuestion } from '../../base/questions.ts';
+import { keyOwnQuestion, withoutKey } from '../../base/questions.ts';
 import {
   currentDiscussion,
   discussionsOfMeeting,
@@ -37,66 +37,20 @@ import {
 } from './step-rules.ts';
 import { expectedVoters, isVoteInMarks, leaveVote, voteActivityOf, revealVote } from './vote-marks.ts';
 import { withEntry, without } from '../../base/collections.ts';
-import type { ClassPart, Deciding } from '../../base/part.ts';
-import type { ClassCommand, ClassEvent, ClassState, CommandOf } from '../../base/class.ts';
-import { done, refuse, type ClassDecision, type DecisionContext } from '../../base/decision.ts';
-import type { Discussion, DiscussionStage, GameFootage, Subject, Tallies } from '../discussion/discussion.ts';
-import type { Student } from '../../base/people.ts';
+import type { OfType } from '../../base/part.ts';
+import type {
+  MeetingsContext,
+  MeetingsDecision,
+  MeetingsPart,
+  MeetingsState,
+  MeetingsCommand,
+  MeetingsEvent,
+} from '../types.ts';
+import { done, refuse } from '../../base/decision.ts';
+import type { Discussion } from '../discussion/discussion.ts';
+import type { DiscussionDeclaration } from './types.ts';
 
-interface Discussions {
-  state: {
-    readonly discussions: readonly Discussion[];
-    /** The results of past sittings' discussions, by number. A snapshot drops the votes themselves. */
-    readonly tallies?: ReadonlyMap<number, Tallies>;
-    /** The entry of a discussion's shortlist that the instructor last highlighted. */
-    readonly highlight?: { readonly meeting: number; readonly step: string; readonly moment: string | null };
-  };
-  commands:
-    /** Opens the next question, unless one other than `after` is open already. An `after` of 0 means no question. */
-    | { readonly type: 'discuss'; readonly after: number }
-    /** Does nothing unless `stage` is one ahead or one back, so a double press moves once. `skip` reveals after the first vote. */
-    | {
-        readonly type: 'advance-discussion';
-        readonly discussion: number;
-        readonly stage: DiscussionStage;
-        readonly skip?: true;
-      }
-    /** Sets question `after` aside (0 for none). Highlights entry `moment`: the default if null, or that question if omitted. */
-    | { readonly type: 'show-shortlist'; readonly after: number; readonly moment?: string | null }
-    /** Opens the step's concept or else the highlighted entry, unless a question is open. `ask` skips the entry's film. */
-    | { readonly type: 'open-moment'; readonly ask?: true }
-    /** Says whether students may write a reason with their second vote on this question. */
-    | { readonly type: 'take-reasons'; readonly discussion: number; readonly on: boolean }
-    /** Shows a frame of the film. Null shows the question. */
-    | { readonly type: 'show-shot'; readonly discussion: number; readonly shot: number | null };
-  /** Replaces the student's earlier vote in the same round. */
-  studentCommands: {
-    readonly type: 'vote';
-    readonly discussion: number;
-    /** Without it, the vote counts in whichever round is open when it arrives. */
-    readonly round?: 'first' | 'second';
-    readonly option: string;
-  };
-  events:
-    | (Subject & GameFootage & { readonly type: 'discussion-opened'; readonly since?: number })
-    | { readonly type: 'discussion-resumed'; readonly discussion: number; readonly since?: number }
-    | { readonly type: 'shortlist-shown'; readonly moment: string | null }
-    /** The instructor's question has a new key or explanation, and keeps its votes. */
-    | { readonly type: 'vote-corrected'; readonly question: ClassQuestion }
-    /** `since`: when the film gave way to the first vote, in milliseconds since 1970. */
-    | { readonly type: 'shot-shown'; readonly shot: number | null; readonly since?: number }
-    | { readonly type: 'reasons-taken'; readonly on: boolean }
-    | { readonly type: 'discussion-advanced'; readonly stage: DiscussionStage }
-    | { readonly type: 'discussion-voted'; readonly student: Student; readonly option: string };
-}
-
-declare module '../../base/class.ts' {
-  interface DeclaredParts {
-    discussionPart: Discussions;
-  }
-}
-
-export const discussionPart: ClassPart<Discussions> = {
+export const discussionPart: MeetingsPart<DiscussionDeclaration> = {
   state: { discussions: [] },
   commands: {
     discuss: openQuestion,
@@ -210,13 +164,16 @@ export const discussionPart: ClassPart<Discussions> = {
   },
 };
 
-function subjectSource(state: ClassState, command: ClassCommand): SubjectSource | null {
+function subjectSource(
+  state: MeetingsState,
+  command: OfType<MeetingsCommand, 'discuss' | 'open-moment'>,
+): SubjectSource | null {
   const open = currentDiscussion(state)?.number ?? 0;
   if (command.type === 'open-moment') return open === 0 ? 'highlighted' : null;
-  return command.type === 'discuss' && open === command.after ? 'best' : null;
+  return open === command.after ? 'best' : null;
 }
 
-export function openDiscussion({ subject, now: since }: DecisionContext): readonly ClassEvent[] {
+export function openDiscussion({ subject, now: since }: MeetingsContext): readonly MeetingsEvent[] {
   if (subject === undefined) return [];
   return [
     'resume' in subject
@@ -226,10 +183,10 @@ export function openDiscussion({ subject, now: since }: DecisionContext): readon
 }
 
 function openQuestion(
-  state: ClassState,
-  command: CommandOf<'discuss' | 'open-moment'>,
-  context: Deciding,
-): ClassDecision {
+  state: MeetingsState,
+  command: OfType<MeetingsCommand, 'discuss' | 'open-moment'>,
+  context: MeetingsContext,
+): MeetingsDecision {
   if (!isDiscussStep(state)) return refuse('no-discussion');
   if (subjectSource(state, command) === null) return done();
   const step = state.plan.steps[state.plan.at];
@@ -242,7 +199,11 @@ function openQuestion(
 }
 
 /** The step draws once for each concept. A question that has votes stays open, even if the concept has been changed since. */
-function openConcept(state: ClassState, concept: Concept, { protocols, now: since }: Deciding): readonly ClassEvent[] {
+function openConcept(
+  state: MeetingsState,
+  concept: Concept,
+  { protocols, now: since }: MeetingsContext,
+): readonly MeetingsEvent[] {
   const open = currentDiscussion(state);
   const drawn = discussionsOfStep(state).find(
     ({ question, origin }) => origin === null && question.concept === concept,
@@ -255,14 +216,17 @@ function openConcept(state: ClassState, concept: Concept, { protocols, now: sinc
 const hasVotes = ({ first, second }: Discussion): boolean => first.size + second.size > 0;
 
 /** Sets the step's questions aside, except the one with this number. */
-function resumed(state: ClassState, number: number, since?: number): readonly Discussion[] {
+function resumed(state: MeetingsState, number: number, since?: number): readonly Discussion[] {
   const own = discussionsOfStep(state);
   return state.discussions.map((one) =>
     own.includes(one) ? { ...one, ...(since !== undefined && { since }), aside: one.number !== number } : one,
   );
 }
 
-function withCurrent(state: ClassState, change: (current: Discussion) => Partial<Discussion>): Partial<ClassState> {
+function withCurrent(
+  state: MeetingsState,
+  change: (current: Discussion) => Partial<Discussion>,
+): Partial<MeetingsState> {
   const current = currentDiscussion(state) ?? state.discussions.at(-1);
   return current ? { discussions: state.discussions.with(current.number - 1, { ...current, ...change(current) }) } : {};
 }

@@ -10,10 +10,16 @@ import {
 } from '#shared/learning/puzzles/puzzles.ts';
 import { closeActivity, offerActivity, type OpenActivity } from '../participation/counting.ts';
 import type { ShownAttempt, SolveCommand, TryCommand } from './puzzle-attempts.ts';
-import type { ClassDecision } from '../../base/decision.ts';
-import type { ClassEvent, ClassState, CommandOf } from '../../base/class.ts';
-import { workIn, scopeKey, type Activity, type Portfolio } from '../../evidence/evidence.ts';
-import { contentsOf } from '../../homework/homework.ts';
+import type {
+  MeetingsDecision,
+  MeetingsContext,
+  MeetingsPart,
+  MeetingsState,
+  MeetingsEvent,
+  MeetingsCommand,
+} from '../types.ts';
+import { workIn, scopeKey, type Portfolio } from '../../evidence/evidence.ts';
+import type { Activity } from '../../base/activities.ts';
 import type { RecordId, Student } from '../../base/people.ts';
 import { namedPuzzle, stepId, type Agenda, type StoredStep, type WarmUpStep } from '../agenda/agenda.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
@@ -22,41 +28,12 @@ import { meetingsIn } from '../meeting-list.ts';
 import { sittingOf, sittingsOf } from '../sittings.ts';
 import { currentTraits } from '../agenda/step-traits.ts';
 import { mapped, withEntry, without } from '../../base/collections.ts';
-import type { ClassPart, Deciding, StudentContext } from '../../base/part.ts';
-
-interface WarmUps {
-  state: {
-    readonly warmUp: WarmUp;
-    /** A separate warm-up for each puzzle that a step of this meeting names. */
-    readonly namedWarmUps?: ReadonlyMap<string, WarmUp> | undefined;
-  };
-  commands:
-    /** Projects moves in the current puzzle. It doesn't say whose they are. */
-    | { readonly type: 'show-attempt'; readonly puzzle: string; readonly attempt: ShownAttempt }
-    | { readonly type: 'show-solution'; readonly on: boolean };
-  studentCommands: SolveCommand | TryCommand;
-  events:
-    | { readonly type: 'warmed-up'; readonly student: Student; readonly moves: readonly string[] }
-    /** With neither a student nor an attempt, it clears the projector. */
-    | { readonly type: 'solution-shown'; readonly student: Student | null; readonly attempt?: ShownAttempt };
-}
-
-export interface WarmUp {
-  /** Each student's shortest solution as move ids, in the order in which they first solved the puzzle. */
-  readonly solutions: ReadonlyMap<Student, readonly string[]>;
-  /** What is on the projector. Only `show-solution` says whose it is. */
-  readonly shown: (ShownAttempt & { readonly student?: Student }) | null;
-}
+import type { StudentContext, OfType } from '../../base/part.ts';
+import type { WarmUp, WarmUpDeclaration } from './types.ts';
 
 const NO_WARM_UP: WarmUp = { solutions: new Map(), shown: null };
 
-declare module '../../base/class.ts' {
-  interface DeclaredParts {
-    warmUpPart: WarmUps;
-  }
-}
-
-export const warmUpPart: ClassPart<WarmUps> = {
+export const warmUpPart: MeetingsPart<WarmUpDeclaration> = {
   state: { warmUp: NO_WARM_UP },
   commands: { 'show-attempt': decideShowAttempt, 'show-solution': decideShowSolution },
   studentCommands: { solve: decideWarmUp, try: decideWarmUp },
@@ -83,12 +60,12 @@ export const warmUpPart: ClassPart<WarmUps> = {
   },
 };
 
-export function currentWarmUp({ plan, warmUp, namedWarmUps }: ClassState): WarmUp {
+export function currentWarmUp({ plan, warmUp, namedWarmUps }: MeetingsState): WarmUp {
   const puzzle = namedPuzzle(plan);
   return puzzle === undefined ? warmUp : (namedWarmUps?.get(puzzle) ?? NO_WARM_UP);
 }
 
-function withWarmUp(state: ClassState, warmUp: WarmUp): Partial<ClassState> {
+function withWarmUp(state: MeetingsState, warmUp: WarmUp): Partial<MeetingsState> {
   const puzzle = namedPuzzle(state.plan);
   if (puzzle === undefined) return { warmUp };
   return { namedWarmUps: new Map(state.namedWarmUps).set(puzzle, warmUp) };
@@ -96,7 +73,7 @@ function withWarmUp(state: ClassState, warmUp: WarmUp): Partial<ClassState> {
 
 export const warmUpStepRules: StepRules<WarmUpStep> = {
   schema: (protocols) => stepSchema('warm-up', { puzzle: v.exactOptional(v.picklist(allClassPuzzles(protocols))) }),
-  approach: (state, at, { protocol }) => nameFreshPuzzle(protocol.outline, state, at),
+  approach: nameFreshPuzzle,
   activity: {
     kind: 'warm-up',
     open: openWarmUp,
@@ -113,7 +90,7 @@ export const warmUpStepRules: StepRules<WarmUpStep> = {
 };
 
 /** Adds the current sitting's solutions to their students' other work, so that they are shelved and deleted with it. */
-function withSolutions({ portfolio, meeting, warmUp, namedWarmUps }: ClassState): Portfolio {
+function withSolutions({ portfolio, meeting, warmUp, namedWarmUps }: MeetingsState): Portfolio {
   const named = [...(namedWarmUps ?? [])].map(([puzzle, one]) => [`warm-up ${puzzle}`, one] as const);
   const before = workIn(portfolio, { meeting });
   let everyone = before;
@@ -130,7 +107,8 @@ function withSolutions({ portfolio, meeting, warmUp, namedWarmUps }: ClassState)
  * If the step at this index is a warm-up whose default puzzle the class has been given elsewhere, picks an unused puzzle
  * for it. Once anybody may have seen the default in this meeting, it stays, so that every section gets the same.
  */
-function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): readonly ClassEvent[] {
+function nameFreshPuzzle(state: MeetingsState, at: number, context: MeetingsContext): readonly MeetingsEvent[] {
+  const { outline } = context.protocol;
   const { plan } = state;
   const unnamed = [...plan.steps.keys()].filter((index) => takesDefault(plan.steps[index]));
   if (!unnamed.includes(at)) return [];
@@ -138,7 +116,7 @@ function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): reado
     sittingsOf(state, sittingOf(state).meeting).length > 1 ||
     unnamed.some((index) => index === plan.at || plan.finished.includes(stepId(plan, index))) ||
     [...workIn(state.portfolio, { meeting: state.meeting }).values()].some(({ activities }) => 'warm-up' in activities);
-  const set = puzzlesSet(outline, state);
+  const set = [...context.puzzlesInHomework(), ...puzzlesInMeetings(outline, state)];
   const puzzle = classPuzzlesOf(outline).find((one) => !set.includes(one));
   if (isSeen || puzzle === undefined || !set.includes(stepPuzzleOf(outline, state, at))) return [];
   return [{ type: 'planned', steps: plan.steps.map((step, index) => (index === at ? { ...step, puzzle } : step)) }];
@@ -146,21 +124,14 @@ function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): reado
 
 const takesDefault = (step: StoredStep | undefined): boolean => step?.kind === 'warm-up' && step.puzzle === undefined;
 
-/** The puzzles already in use: in homework and its drafts, in any agenda, and as the defaults of other meetings that were held. */
-function puzzlesSet(outline: Outline, state: ClassState): readonly string[] {
-  const homework = [
-    ...state.assignments.filter(({ gone }) => !gone),
-    ...(state.drafts ?? []).map((one) => one.homework),
-  ];
-  return [
-    ...homework.flatMap((one) => ('task' in one && one.task.kind !== 'own' ? contentsOf(one.task).items : [])),
-    ...meetingsIn(state).flatMap(({ number, protocol, steps }) => {
-      const [sitting = state.meeting] = number === null ? [] : sittingsOf(state, number);
-      const hadDefault = sitting < state.meeting && protocol === outline.id && steps.some(takesDefault);
-      const named = steps.flatMap((_, at) => namedPuzzle({ steps, at }) ?? []);
-      return named.concat((hadDefault ? defaultPuzzle(outline, state, sitting) : undefined) ?? []);
-    }),
-  ];
+/** The puzzles that any agenda names, and the defaults of other meetings that were held. */
+function puzzlesInMeetings(outline: Outline, state: MeetingsState): readonly string[] {
+  return meetingsIn(state).flatMap(({ number, protocol, steps }) => {
+    const [sitting = state.meeting] = number === null ? [] : sittingsOf(state, number);
+    const hadDefault = sitting < state.meeting && protocol === outline.id && steps.some(takesDefault);
+    const named = steps.flatMap((_, at) => namedPuzzle({ steps, at }) ?? []);
+    return named.concat((hadDefault ? defaultPuzzle(outline, state, sitting) : undefined) ?? []);
+  });
 }
 
 export function warmUpActivity(plan: Agenda): Activity {
@@ -168,7 +139,7 @@ export function warmUpActivity(plan: Agenda): Activity {
   return puzzle ? `warm-up ${puzzle}` : 'warm-up';
 }
 
-function openWarmUp({ plan }: ClassState): OpenActivity {
+function openWarmUp({ plan }: MeetingsState): OpenActivity {
   return { activity: warmUpActivity(plan), since: plan.since };
 }
 
@@ -186,10 +157,10 @@ export interface OwnWarmUp {
 }
 
 function decideWarmUp(
-  state: ClassState,
+  state: MeetingsState,
   { type, puzzle, moves }: SolveCommand | TryCommand,
   { protocol, by: student }: StudentContext,
-): ClassDecision {
+): MeetingsDecision {
   if (puzzle !== openPuzzle(protocol.outline, state)) return { ok: false, code: 'not-offered' };
   if (type === 'try') {
     if (!isAttempt([protocol], puzzle, moves)) return { ok: false, code: 'not-offered' };
@@ -205,7 +176,7 @@ function decideWarmUp(
   return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, student)] };
 }
 
-function decideShowSolution(state: ClassState, { on }: CommandOf<'show-solution'>): ClassDecision {
+function decideShowSolution(state: MeetingsState, { on }: OfType<MeetingsCommand, 'show-solution'>): MeetingsDecision {
   const { solutions, shown } = currentWarmUp(state);
   if (on ? shown?.student !== undefined : shown === null) return { ok: true, events: [] };
   if (!on) return { ok: true, events: [{ type: 'solution-shown', student: null }] };
@@ -215,10 +186,10 @@ function decideShowSolution(state: ClassState, { on }: CommandOf<'show-solution'
 }
 
 function decideShowAttempt(
-  state: ClassState,
-  { puzzle, attempt }: CommandOf<'show-attempt'>,
-  { protocol }: Deciding,
-): ClassDecision {
+  state: MeetingsState,
+  { puzzle, attempt }: OfType<MeetingsCommand, 'show-attempt'>,
+  { protocol }: MeetingsContext,
+): MeetingsDecision {
   const { moves, at = 0, model = false } = attempt;
   if (puzzle !== openPuzzle(protocol.outline, state) || at > moves.length || !isAttempt([protocol], puzzle, moves))
     return { ok: false, code: 'not-offered' };
@@ -228,7 +199,7 @@ function decideShowAttempt(
 }
 
 /** Passing through a warm-up again must not count against those who came later. */
-function closeWarmUp(state: ClassState, now: number): readonly ClassEvent[] {
+function closeWarmUp(state: MeetingsState, now: number): readonly MeetingsEvent[] {
   const { term, meeting, plan, students } = state;
   const counted = term.counted?.[meeting];
   if (plan.finished.includes(stepId(plan)) && (counted === undefined || warmUpActivity(plan) in counted)) return [];
@@ -238,7 +209,7 @@ function closeWarmUp(state: ClassState, now: number): readonly ClassEvent[] {
 
 export function warmUpView(
   outline: Outline,
-  state: ClassState,
+  state: MeetingsState,
   participant: (student: Student) => { readonly name: string | null; readonly record: RecordId },
 ): WarmUpView {
   const { solutions, shown } = currentWarmUp(state);
@@ -254,15 +225,15 @@ export function warmUpView(
   };
 }
 
-export function ownWarmUp(outline: Outline, state: ClassState, student: Student): OwnWarmUp | null {
+export function ownWarmUp(outline: Outline, state: MeetingsState, student: Student): OwnWarmUp | null {
   const puzzle = openPuzzle(outline, state);
   return puzzle === null ? null : { puzzle, moves: currentWarmUp(state).solutions.get(student) ?? null };
 }
 
-export function openPuzzle(outline: Outline, state: ClassState): PuzzleId | null {
+export function openPuzzle(outline: Outline, state: MeetingsState): PuzzleId | null {
   return currentTraits(state.plan).hasPuzzle ? stepPuzzleOf(outline, state) : null;
 }
 
-function participation({ meeting, plan }: ClassState, student: Student): ClassEvent {
+function participation({ meeting, plan }: MeetingsState, student: Student): MeetingsEvent {
   return { type: 'participated', scope: { meeting }, who: [student], activity: warmUpActivity(plan), done: true };
 }

@@ -5,8 +5,9 @@ import type { QuestionSources } from '#shared/learning/questions/question.ts';
 import { optionOf } from '../../evidence/evidence.ts';
 import type { Student } from '../../base/people.ts';
 import type { ClassQuestion, QuizEntry } from '../../base/questions.ts';
-import type { ClassState } from '../../base/class.ts';
-import { quizAnswerTo, answeredOrSkippedCount, posedIn, questionIn, ticketOf } from '../../evidence/quiz.ts';
+import { quizAnswerTo, answeredOrSkippedCount, posedIn, questionIn } from '../../evidence/quiz.ts';
+import { ticketOf } from './ticket-quiz.ts';
+import type { MeetingsState } from '../types.ts';
 
 /** A row has one of these characters for each column, which keeps a large class's grid small on the wire. */
 export const TICKET_CELLS = { right: 'r', wrong: 'w', working: '?', blank: '-' } as const;
@@ -37,7 +38,7 @@ export interface AskedQuestion {
 export function ticketGrid(
   protocols: QuestionSources,
   outline: Outline,
-  state: ClassState,
+  state: MeetingsState,
   holders: ReadonlyMap<Student, Student>,
 ): TicketGrid {
   const { blueprint, own } = ticketOf(outline, state, '');
@@ -79,7 +80,7 @@ export function ticketGrid(
 export function ticketQuestionAt(
   protocols: QuestionSources,
   outline: Outline,
-  state: ClassState,
+  state: MeetingsState,
   holder: Student,
   column: Slot | undefined,
 ): AskedQuestion | null {

@@ -5,10 +5,10 @@ import { memo } from '../../base/collections.ts';
 import type { Evidence } from '../../evidence/evidence.ts';
 import type { StoredStep } from '../agenda/agenda.ts';
 import { keyOwnQuestion, type KeyedOwn } from '../../base/questions.ts';
-import type { ClassState } from '../../base/class.ts';
 import { sittingOf, ticketSittings } from '../sittings.ts';
 import { traitsOf } from '../agenda/step-traits.ts';
 import { conceptBlueprint } from '../../evidence/blueprint.ts';
+import type { MeetingsState } from '../types.ts';
 
 /** An exit ticket has two more generated questions than its step has minutes, within these bounds. */
 const GENERATED = { least: 5, most: 8 };
@@ -23,7 +23,7 @@ interface TicketContents {
 
 const CONTENTS = memo<TicketContents>();
 
-export function ticketContents(outline: Outline, state: ClassState): TicketContents {
+export function ticketContents(outline: Outline, state: MeetingsState): TicketContents {
   const {
     plan: { steps },
     term,

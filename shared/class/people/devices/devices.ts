@@ -4,8 +4,7 @@
  * campus account, or the instructor's approval. Every request of a student goes through `deviceIn`.
  */
 import { memo } from '../../base/collections.ts';
-import type { ClassState } from '../../base/class.ts';
-import type { ColumnId } from '../../evidence/mark-pair.ts';
+import type { ColumnId } from '../../base/columns.ts';
 import type { RecordId, Student, Trust } from '../../base/people.ts';
 import { isStudent, studentByToken } from '../students.ts';
 import type { Adjustments } from '../records/adjustments.ts';
@@ -22,10 +21,11 @@ import {
   type StoredRecord,
   type StudentRecord,
 } from '../records/records.ts';
+import type { PeopleState } from '../types.ts';
 
 /** What devices are looked up in. */
-export interface Enrolled {
-  readonly state: ClassState;
+export interface Enrolled<State extends PeopleState = PeopleState> {
+  readonly state: State;
   readonly register: Register;
   readonly tokenHash: (link: string) => string;
 }
@@ -76,7 +76,7 @@ export function deviceIn(enrolled: Enrolled, token: string): Device | null {
 const WITHOUT_PROOF = memo<StudentRecord>();
 
 /** The pseudonym under which this device's holder has left the class, if they have. */
-export function leftAs({ left }: ClassState, { record, part }: Device): Student | null {
+export function leftAs({ left }: PeopleState, { record, part }: Device): Student | null {
   return pairedWith(record, part).pseudonyms.find((who) => left.has(who)) ?? null;
 }
 
@@ -86,7 +86,7 @@ export function shownIdOf({ hasProof, own }: Device): RecordId {
 }
 
 /** A class that admits only its roster keeps the students who were in it already. */
-export function isAdmissible(state: ClassState, { listed, pseudonyms }: StudentRecord): boolean {
+export function isAdmissible(state: PeopleState, { listed, pseudonyms }: StudentRecord): boolean {
   return !state.listedOnly || listed !== null || pseudonyms.some((who) => isStudent(state, who));
 }
 
@@ -148,7 +148,7 @@ function withoutProof(paired: StudentRecord, part: StoredRecord): StudentRecord 
 
 /** Paired devices may have arrived as two students. They share one, preferably with a seat. */
 export function studentAmong(
-  { students, absent }: ClassState,
+  { students, absent }: PeopleState,
   paired: StudentRecord,
   held: StudentRecord,
 ): Student | null {
@@ -176,7 +176,7 @@ export function isOverridden(
   return !hasProof && (isPassedOver || (understanding ?? participation ?? excused) !== undefined);
 }
 
-export function isLockedOut({ locked }: ClassState, { part, hasProof }: Device): boolean {
+export function isLockedOut({ locked }: PeopleState, { part, hasProof }: Device): boolean {
   return locked && !hasProof && part.lockedOut === true;
 }
 

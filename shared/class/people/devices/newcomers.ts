@@ -1,6 +1,4 @@
 /** Where a device goes that has only typed a name: into the record of that name, where it is known only if it is the first. */
-import type { ClassState } from '../../base/class.ts';
-import type { Work } from '../../evidence/evidence.ts';
 import type { Joined } from '../../base/people.ts';
 import { isStudent } from '../students.ts';
 import {
@@ -27,6 +25,7 @@ import {
   type StoredRecord,
   type StudentRecord,
 } from '../records/records.ts';
+import type { PeopleState } from '../types.ts';
 
 /** The person behind a new pseudonym. */
 export interface Newcomer {
@@ -52,10 +51,25 @@ export type Placement =
   | (Newcomer & { readonly is: 'first' | 'later'; readonly record: StudentRecord; readonly evicts?: readonly string[] })
   | (Newcomer & { readonly is: 'stranger'; readonly record: null; readonly evicts?: undefined });
 
+/** What a class has stored about its pseudonyms' work. It comes from the subjects above. */
+export interface WorkLookup {
+  readonly assignmentCount: number;
+  /** Whether the pseudonym has voted, played, opened homework or been marked for a meeting. */
+  readonly hasWorked: (who: string) => boolean;
+  /** The same, except that merely opening something is no work. */
+  readonly hasBegunWork: (who: string) => boolean;
+}
+
 /** How many devices may be added under one name, and how many of those may have done nothing. */
 const MAX_ADDED = { all: 64, idle: 5 };
 
-export function placeName(enrolled: Enrolled, typed: TypedNames, said: Introduction, joined: Joined): Placement {
+export function placeName(
+  enrolled: Enrolled,
+  typed: TypedNames,
+  said: Introduction,
+  joined: Joined,
+  work: WorkLookup,
+): Placement {
   const { state, register } = enrolled;
   const { name, namesake = false, returning } = said;
   const identity = identify(register, typed, said);
@@ -67,7 +81,7 @@ export function placeName(enrolled: Enrolled, typed: TypedNames, said: Introduct
   const isUsed = (record: StudentRecord): boolean => record.pseudonyms.length > 0 || isConfirmed(enrolled, record);
   const used = namesake && !identity.isProven ? [] : fits.filter(isUsed);
   const free = fits.find((record) => !isUsed(record));
-  const since = state.assignments.length || undefined;
+  const since = work.assignmentCount || undefined;
 
   const [record] = used;
   if (record === undefined) {
@@ -87,7 +101,7 @@ export function placeName(enrolled: Enrolled, typed: TypedNames, said: Introduct
   const idle = (others.length < MAX_ADDED.idle ? [] : others)
     .filter(({ unknown, holder, id }) => unknown && (holder ?? id) === id)
     .map((part) => pairedWith(record, part).pseudonyms)
-    .filter((pseudonyms) => isIdle(state, pseudonyms));
+    .filter((pseudonyms) => isIdle(state, pseudonyms, work.hasWorked));
   if (others.length < MAX_ADDED.all && idle.length < MAX_ADDED.idle) return { ...added, is: 'later', fields };
   return idle[0] ? { ...added, is: 'later', fields, evicts: idle[0] } : { is: 'crowded' };
 }
@@ -102,24 +116,9 @@ export function hasNoDevice(enrolled: Enrolled, record: StudentRecord): boolean 
   );
 }
 
-/** Whether the pseudonym has voted, has played, has been marked for a meeting, or has an entry in the portfolio that `isWork`. */
-function hasWorked(state: ClassState, who: string, isWork: (work: Work) => boolean): boolean {
-  const { portfolio, term, attemptRooms, discussions } = state;
-  return (
-    [...portfolio.values()].flatMap((scope) => scope.get(who) ?? []).some(isWork) ||
-    discussions.some(({ first, second }) => first.has(who) || second.has(who)) ||
-    term.ended.some(({ marks, unmarked }) => who in marks || unmarked?.includes(who)) ||
-    [...attemptRooms.values()].some((rooms) => rooms.has(who))
-  );
-}
-
-/** Whether deleting these pseudonyms would lose no work, no attendance and no seat. By default, opening homework is work. */
-function isIdle(
-  state: ClassState,
-  pseudonyms: readonly string[],
-  isWork: (work: Work) => boolean = () => true,
-): boolean {
-  return pseudonyms.every((who) => !state.students.get(who)?.place && !hasWorked(state, who, isWork));
+/** Whether deleting these pseudonyms would lose no work, no attendance and no seat. */
+function isIdle(state: PeopleState, pseudonyms: readonly string[], hasWorked: (who: string) => boolean): boolean {
+  return pseudonyms.every((who) => !state.students.get(who)?.place && !hasWorked(who));
 }
 
 /** Whether nothing but its devices is stored about the student. */
@@ -131,12 +130,10 @@ function isPlain(record: StudentRecord): boolean {
 }
 
 /** Whether a device has done no more than look around, and nothing else depends on it. It needn't be its name's only one. */
-export function isDisposable(enrolled: Enrolled, { own, record, part, hasProof }: Device): boolean {
+export function isDisposable(enrolled: Enrolled, { own, record, part, hasProof }: Device, work: WorkLookup): boolean {
   const isWholeStudent = record.listed === null && own.pseudonyms.length === record.pseudonyms.length;
   const isAlone = partsHeldWith(record, part).flatMap((one) => tokensOf(enrolled, one)).length === 1;
-  const isBegun = ({ activities, evidence }: Work): boolean =>
-    evidence.length > 0 || Object.values(activities).includes(true);
-  const isUnused = isIdle(enrolled.state, own.pseudonyms, isBegun);
+  const isUnused = isIdle(enrolled.state, own.pseudonyms, work.hasBegunWork);
   return !hasProof && isAlone && isUnused && (!isWholeStudent || isPlain(record));
 }
 
@@ -156,9 +153,11 @@ function placeHolders({ state, register }: Enrolled): readonly StudentRecord[] {
  * In a full class with a roster, the earliest idle guest makes room for any newcomer. Otherwise made-up names could fill the class,
  * and then show who is on the roster by who still gets in.
  */
-export function idleGuestIn(enrolled: Enrolled): StudentRecord | null {
+export function idleGuestIn(enrolled: Enrolled, work: WorkLookup): StudentRecord | null {
   if (rosterOf(enrolled.register).length === 0) return null;
-  return placeHolders(enrolled).find((one) => isPlain(one) && isIdle(enrolled.state, one.pseudonyms)) ?? null;
+  return (
+    placeHolders(enrolled).find((one) => isPlain(one) && isIdle(enrolled.state, one.pseudonyms, work.hasWorked)) ?? null
+  );
 }
 
 export function withNewcomer(register: Register, who: string, { part, fields, token }: Newcomer): Register {

@@ -1,5 +1,5 @@
 /** What instructors enter for a cell of the gradebook, and how it survives a merge of records or a colleague's edit. */
-import { MARK_KINDS, type ColumnId, type MarkKind } from '../../evidence/mark-pair.ts';
+import { MARK_KINDS, type ColumnId, type MarkKind } from '../../base/columns.ts';
 import type { RecordId } from '../../base/people.ts';
 
 export const LONGEST_NOTE = 300;

@@ -1,5 +1,5 @@
 /** Who has changed a student's marks, and when. The history is part of the student's record, and is deleted with it. */
-import type { ColumnId } from '../../evidence/mark-pair.ts';
+import type { ColumnId } from '../../base/columns.ts';
 import type { Authorship } from '../team.ts';
 import { ADJUSTMENT_FIELDS, type Adjustment, type AdjustmentChanges } from './adjustments.ts';
 

@@ -2,27 +2,27 @@
  * The register of a class: one record for each student. The log knows only pseudonyms, `s1` in meetings and `p1` in
  * homework, and each of them belongs to exactly one record. Records hold personal data, so they are stored with the names.
  */
-import type { Activity } from '../../evidence/evidence.ts';
 import { memo, withEntry, withoutEntry } from '../../base/collections.ts';
 import type { MovedDeadline } from '../../base/clock-gaps.ts';
-import type { ColumnId } from '../../evidence/mark-pair.ts';
+import type { ColumnId } from '../../base/columns.ts';
 import type { CampusUser, Joined, RecordId, Trust } from '../../base/people.ts';
 import {
   changeAdjustment,
   combineAdjustments,
   withPrecedence,
   withChanges,
-  type Adjustment,
   type Adjustments,
   type CellEdit,
   type AdjustmentHolder,
   type UploadedPoints,
   type UploadedPercents,
+  type Adjustment,
 } from './adjustments.ts';
 import { rosterKeysOf, type RosterEntry, type StudentKey } from '../roster/roster.ts';
 import { changeBetween, withChange, type MarkChange, type MarkHistory } from './mark-history.ts';
 import type { Authorship } from '../team.ts';
 import { indexOfAll, reindexed, type RegisterIndex } from './register-index.ts';
+import type { Activity } from '../../base/activities.ts';
 
 /** Who has done the work of a stored record's pseudonyms. All of it goes when the last pseudonym does. */
 export interface Holding {
@@ -183,33 +183,6 @@ export type DeviceCommand =
   /** Gives this pseudonym's device, with all its work, to another student or to a new one. */
   | { readonly type: 'move-work'; readonly record: RecordId; readonly who: string; readonly to?: RecordId }
   | { readonly type: 'discard-work'; readonly record: RecordId; readonly who: string };
-
-export type RecordCommand =
-  | DeviceCommand
-  | { readonly type: 'merge'; readonly from: RecordId; readonly into: RecordId }
-  /** `keep` declines a request for deletion. `restored` says that a damaged record has been entered again. */
-  | { readonly type: 'unmerge' | 'delete' | 'keep' | 'restored' | 'replace-link'; readonly record: RecordId }
-  /** Gives this pseudonym a record of its own. */
-  | { readonly type: 'split'; readonly who: string }
-  /** Deletes the student's work on this homework, so that they can do it again. */
-  | { readonly type: 'restart'; readonly record: RecordId; readonly assignment: number }
-  /** Leaves a missed activity out of the student's participation in this meeting, or counts it again. */
-  | {
-      readonly type: 'excuse';
-      readonly record: RecordId;
-      readonly meeting: number;
-      readonly activity: Activity;
-      readonly on: boolean;
-    }
-  /** Changes single fields. If one conflicts with somebody else's change, nothing is changed. */
-  | { readonly type: 'edit'; readonly record: RecordId; readonly cells: readonly CellEdit[] }
-  /** Replaces the adjustment in each of these columns. An empty one clears it. */
-  | {
-      readonly type: 'adjust';
-      readonly record: RecordId;
-      readonly columns: readonly ColumnId[];
-      readonly adjustment: Adjustment;
-    };
 
 const INDEXES = new WeakMap<Register['stored'], RegisterIndex>();
 
@@ -490,3 +463,30 @@ export function withNewLinks(register: Register, records: readonly StudentRecord
   );
   return withRecords(register, parts);
 }
+
+export type RecordCommand =
+  | DeviceCommand
+  | { readonly type: 'merge'; readonly from: RecordId; readonly into: RecordId }
+  /** `keep` declines a request for deletion. `restored` says that a damaged record has been entered again. */
+  | { readonly type: 'unmerge' | 'delete' | 'keep' | 'restored' | 'replace-link'; readonly record: RecordId }
+  /** Gives this pseudonym a record of its own. */
+  | { readonly type: 'split'; readonly who: string }
+  /** Deletes the student's work on this homework, so that they can do it again. */
+  | { readonly type: 'restart'; readonly record: RecordId; readonly assignment: number }
+  /** Leaves a missed activity out of the student's participation in this meeting, or counts it again. */
+  | {
+      readonly type: 'excuse';
+      readonly record: RecordId;
+      readonly meeting: number;
+      readonly activity: Activity;
+      readonly on: boolean;
+    }
+  /** Changes single fields. If one conflicts with somebody else's change, nothing is changed. */
+  | { readonly type: 'edit'; readonly record: RecordId; readonly cells: readonly CellEdit[] }
+  /** Replaces the adjustment in each of these columns. An empty one clears it. */
+  | {
+      readonly type: 'adjust';
+      readonly record: RecordId;
+      readonly columns: readonly ColumnId[];
+      readonly adjustment: Adjustment;
+    };

@@ -2,11 +2,11 @@
  * Release 0.5.0 put a student with "A and B" or "A, B" in section A, if A and B were both other students' sections. Its stored
  * rosters are read in that way once, so that no later upload moves these students.
  */
-import type { ClassState } from '../../base/class.ts';
 import { rosterOf, withRecords, type Register } from '../records/records.ts';
 import { withMeetsWith, type RosterEntry } from './roster.ts';
+import type { PeopleState } from '../types.ts';
 
-type Edited = Pick<ClassState, 'sections'>;
+type Edited = Pick<PeopleState, 'sections'>;
 
 const SEPARATOR = /,? and |\s*[,;，；、和]\s*/g;
 

@@ -1,10 +1,10 @@
 /** What an upload does to a class. It compares the registers before and after, so a preview can't differ from the upload. */
 import { grouped } from '../../base/collections.ts';
 import type { Section } from '../../base/sections.ts';
-import type { ClassState } from '../../base/class.ts';
 import { nameIn, recordOf, recordsIn, rosterOf, type NameOf, type Register } from '../records/records.ts';
 import { fingerprint, type RosterEntry } from './roster.ts';
 import { listedSection, sectionOf, sectionsIn } from '../sections.ts';
+import type { PeopleState } from '../types.ts';
 
 /** `student` is the new entry, or the old one of a student who is removed. */
 export type StudentChange = { readonly student: RosterEntry } & (
@@ -30,7 +30,7 @@ export interface RosterEffect {
   readonly total: number;
 }
 
-type Edited = Pick<ClassState, 'sections'>;
+type Edited = Pick<PeopleState, 'sections'>;
 
 export function rosterEffect(state: Edited, before: Register, after: Register, nameOf: NameOf): RosterEffect {
   const old = sectionSizes(state, before);

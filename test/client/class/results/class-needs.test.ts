@@ -10,7 +10,7 @@ import { agenda } from '../../support/agenda.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { paxos } from '../../support/class-protocols.ts';
 import { withOpeningDiscussions } from '#client/class/results/opening-discussions.ts';
-import { suggestedAgenda } from '#shared/class/meetings/agenda/agenda-part.ts';
+import { suggestedAgenda } from '#shared/class/meetings/agenda/suggested-agenda.ts';
 
 afterEach(() => {
   cleanup();

@@ -1,7 +1,7 @@
 /** A discussion on a real server, after a game in which an officer broke a rule. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { DiscussionStage } from '#shared/class/meetings/discussion/discussion.ts';
-import type { ClassEvent } from '#shared/class/base/class.ts';
+import type { ClassEvent } from '#shared/class/whole/types.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { classStream } from '#shared/host/base/stream-names.ts';

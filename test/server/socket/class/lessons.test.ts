@@ -1,6 +1,6 @@
 /** The lessons of a class: its own, and what its rooms play. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { MAX_LESSONS } from '#shared/class/homework/homework.ts';
+import { MAX_LESSONS } from '#shared/class/meetings/lessons-part.ts';
 import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Lesson } from '#shared/learning/lessons/lesson.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { StudentCommand } from '#shared/class/base/class.ts';
+import type { StudentCommand } from '#shared/class/meetings/types.ts';
 import type { DiscussionStage } from '#shared/class/meetings/discussion/discussion.ts';
 import type { OwnQuestion } from '#shared/class/base/questions.ts';
 import type { MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';

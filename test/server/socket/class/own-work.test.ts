@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { averageOf, cellOf } from '#shared/class/marks/gradebook.ts';
-import { MARK_KINDS } from '#shared/class/evidence/mark-pair.ts';
+import { MARK_KINDS } from '#shared/class/base/columns.ts';
 import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { DAY, entry, TermClass } from '../../../support/term-class.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { InProcessServer, type Line } from '../../../../tools/bench/support/in-process-server.ts';
 import { newToken } from '#server/system/random-ids.ts';
-import type { ClassCommand } from '#shared/class/base/class.ts';
+import type { ClassCommand } from '#shared/class/whole/types.ts';
 import { isTeachable } from '#shared/class/base/protocol.ts';
 import { stageAfter } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';

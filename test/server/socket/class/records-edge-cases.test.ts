@@ -1,9 +1,8 @@
 /** Records under strain: work between a merge and its undo, simultaneous requests, and a server that stops halfway. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import type { ClassEvent } from '#shared/class/base/class.ts';
-import { evolveClass } from '#shared/class/whole/class.ts';
-import { NO_CLASS } from '#shared/class/whole/class.ts';
+import type { ClassEvent } from '#shared/class/whole/types.ts';
+import { evolveClass, NO_CLASS } from '#shared/class/whole/class.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { eventually } from '../../../support/eventually.ts';

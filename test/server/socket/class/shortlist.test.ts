@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
 import type { DiscussionStage } from '#shared/class/meetings/discussion/discussion.ts';
-import type { ClassEvent } from '#shared/class/base/class.ts';
+import type { ClassEvent } from '#shared/class/whole/types.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { classStream } from '#shared/host/base/stream-names.ts';

@@ -1,7 +1,7 @@
 /** Leaving a question of the exit ticket or of homework blank. */
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { cellOf } from '#shared/class/marks/gradebook.ts';
-import { MARK_KINDS } from '#shared/class/evidence/mark-pair.ts';
+import { MARK_KINDS } from '#shared/class/base/columns.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { accepted, DAY, pick, TermClass } from '../../../support/term-class.ts';

@@ -3,10 +3,10 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import { memo } from '../base/collections.ts';
 import type { SittingResult } from '../evidence/mark-pair.ts';
 import type { Section, Sitting } from '../base/sections.ts';
-import type { ClassState } from '../base/class.ts';
 import { sittingOf } from '../meetings/sittings.ts';
-import { sittingResultsOf } from './scope-marks.ts';
+import { sittingResultsOf } from '../meetings/sitting-marks.ts';
 import { currentTraits } from '../meetings/agenda/step-traits.ts';
+import type { MarksState } from './types.ts';
 
 export interface HeldSitting extends SittingResult, Sitting {
   readonly number: number;
@@ -18,11 +18,11 @@ export interface HeldSitting extends SittingResult, Sitting {
 
 const HELD = memo<readonly HeldSitting[]>();
 
-export function heldSittings(protocols: Outlined, state: ClassState): readonly HeldSitting[] {
+export function heldSittings(protocols: Outlined, state: MarksState): readonly HeldSitting[] {
   return HELD([state, protocols], () => findHeld(protocols, state));
 }
 
-function findHeld(protocols: Outlined, state: ClassState): readonly HeldSitting[] {
+function findHeld(protocols: Outlined, state: MarksState): readonly HeldSitting[] {
   const isAtEnd = currentTraits(state.plan).isWrapUp;
   return sittingResultsOf(protocols, state).flatMap((one, i) => {
     const isOver = i + 1 < state.meeting || one.ticket === 'closed' || isAtEnd;

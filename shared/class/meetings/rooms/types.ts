@@ -1,0 +1,61 @@
+/** The fields, commands and events of a meeting's rooms, and of the games that are played in rooms. */
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
+import type { LeftoverPolicy, Student, SeatPlace } from '../../base/people.ts';
+import type { Member } from '#shared/engine/room/events.ts';
+import type { ClassGameEntry } from './games.ts';
+
+export interface ClassSettings {
+  readonly room: RoomSettings;
+  readonly leftovers: LeftoverPolicy;
+}
+
+export interface RoomsDeclaration {
+  state: {
+    readonly settings: ClassSettings;
+    /** Codes, in order of opening. */
+    readonly rooms: readonly string[];
+    /** Maps each room's current and former members to students. Closed rooms are included. */
+    readonly members: ReadonlyMap<string, ReadonlyMap<Member, Student>>;
+    /** The current round, counted from 1. New games belong to it. */
+    readonly round: number;
+  };
+  commands:
+    | { readonly type: 'settle'; readonly settings: ClassSettings }
+    /** Seats every waiting student, in new rooms where none is free. With `all`, everyone moves to new rooms. */
+    | { readonly type: 'seat'; readonly all: boolean }
+    | { readonly type: 'move'; readonly student: Student; readonly place: SeatPlace | null }
+    | { readonly type: 'swap'; readonly students: readonly [Student, Student] }
+    | { readonly type: 'close'; readonly room: string };
+  /** These students have become these members of a room. */
+  internalCommands: {
+    readonly type: 'enrol';
+    readonly room: string;
+    readonly members: Readonly<Record<Member, Student>>;
+  };
+  events:
+    | { readonly type: 'settled'; readonly settings: ClassSettings }
+    | { readonly type: 'roomed'; readonly room: string }
+    | { readonly type: 'unroomed'; readonly room: string }
+    /** Maps the members of a room to students. The room's games use the member pseudonyms. */
+    | { readonly type: 'enrolled'; readonly room: string; readonly members: Readonly<Record<Member, Student>> }
+    /** The next round (2 or higher) begins. Games played from now on belong to it. */
+    | { readonly type: 'round'; readonly round: number };
+}
+
+export interface GamesDeclaration {
+  state: {
+    readonly played: readonly ClassGameEntry[];
+    /** The rooms of deleted games that are too old to be listed in `played`, by session. */
+    readonly expired: ReadonlyMap<string, string>;
+    /** The instructor's choice of how many days to keep games. `gameDays` says what it means. */
+    readonly keepDays: number | null;
+  };
+  commands: { readonly type: 'keep'; readonly days: number | null };
+  internalCommands:
+    /** `due`: the game's retention period ended, so it is not deleted by hand. */
+    { readonly type: 'erase'; readonly session: string; readonly due: boolean };
+  events:
+    | { readonly type: 'kept'; readonly days: number | null }
+    /** The record of this game is deleted. `due`: its retention period ended, so it was not deleted by hand. */
+    | { readonly type: 'erased'; readonly session: string; readonly due?: true };
+}

@@ -1,0 +1,19 @@
+/** Opens a class, which gives it its credentials, its settings and its first agenda. */
+import type { WholePart, OpeningDeclaration, ClassEvent } from './types.ts';
+import { done } from '../base/decision.ts';
+import { adoptTickets } from '../meetings/participation/marking-rules.ts';
+
+export const openingPart: WholePart<OpeningDeclaration> = {
+  internalCommands: {
+    open(state, { code, link, passphrase, settings, plan, rehearsal, trialEnds }) {
+      const opened: ClassEvent = { type: 'opened', code, link, passphrase, settings };
+      const planned: readonly ClassEvent[] = plan === undefined ? [] : [{ type: 'planned', steps: plan }];
+      const trial = trialEnds !== undefined && { trialEnds };
+      const rehearsed: readonly ClassEvent[] = rehearsal ? [{ type: 'rehearsal-set', status: 'on', ...trial }] : [];
+      return done(opened, ...rehearsed, ...planned, ...adoptTickets(state));
+    },
+  },
+  events: {
+    opened: (_, { code, link, passphrase, settings }) => ({ code, link, passphrase, settings }),
+  },
+};
