@@ -1,12 +1,5 @@
 import type { ImpossibleCode } from './possible.ts';
 
-/** A protocol with codes of its own adds a member to this interface, by declaration merging. */
-export interface ProtocolCodes {
-  none: { refusal: never; record: never; want: never };
-}
-
-export type ProtocolCode<Kind extends keyof ProtocolCodes['none']> = ProtocolCodes[keyof ProtocolCodes][Kind];
-
 /** Errors in the file as a whole come first, then errors in a line's shape. A well-formed event may still be impossible. */
 export type RecordErrorCode =
   | 'empty-file'
@@ -22,7 +15,8 @@ export type RecordErrorCode =
   | 'reserved-key'
   | 'unknown-format'
   | 'bad-field'
-  | ProtocolCode<'record'>
+  /** On the march, the road has only `forts` forts. */
+  | 'unknown-fort'
   | 'seq-gap'
   | 'time-runs-back'
   | ImpossibleCode;
@@ -46,7 +40,10 @@ export type ExpectedType =
   | 'generals'
   | 'accept-rule'
   | 'tent'
-  | ProtocolCode<'want'>
+  | 'march-armies'
+  | 'night'
+  | 'forts'
+  | 'goals'
   | 'list'
   | 'general'
   | 'officer'

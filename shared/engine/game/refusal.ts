@@ -1,4 +1,4 @@
-import type { ProtocolCode, RecordErrorCode } from './record-error.ts';
+import type { RecordErrorCode } from './record-error.ts';
 
 /** The reason why a command is refused. It is a value with a stable code, never an exception. It is not logged. */
 export interface Refusal {
@@ -23,6 +23,9 @@ export type RefusalCode =
   | 'no-catches'
   /** In a campaign, an officer has to wait `seconds` before sending this. */
   | 'too-soon'
-  | ProtocolCode<'refusal'>
+  /** On the march, the officer has only `home` messengers at hand. */
+  | 'too-few-messengers'
+  /** On the march, a long letter repeats a fort, or its answer mixes two letters. */
+  | 'bad-envelope'
   /** Acts that SPEC.md calls impossible, and fields of the wrong shape. */
   | RecordErrorCode;

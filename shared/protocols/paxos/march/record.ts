@@ -23,18 +23,6 @@ import { outline } from './outline.ts';
 import { fortNote } from '../play/fort-game.ts';
 import { MAX_FORTS } from '../forts.ts';
 
-declare module '../../../engine/game/record-error.ts' {
-  interface ProtocolCodes {
-    march: {
-      /** The officer has only `home` messengers at hand; a long letter repeats a fort, or its answer mixes two letters. */
-      refusal: 'too-few-messengers' | 'bad-envelope';
-      /** The road has only `forts` forts. */
-      record: 'unknown-fort';
-      want: 'march-armies' | 'night' | 'forts' | 'goals';
-    };
-  }
-}
-
 export type NightRecord = SessionRecord<MarchHeader>;
 
 const routing = { outline, replies: { ...ROUTING.replies, signal: [] }, maySend: () => true };
