@@ -5,7 +5,7 @@ import type { PlayerEvent } from '#shared/engine/game/redact.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { findClassGame } from '#shared/class/state/games.ts';
 import { DAY_MS } from '#shared/host/class/retention-policy.ts';
-import { memberWith } from '#shared/engine/room/state.ts';
+import { memberWith } from '#shared/engine/room/parts/members.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import {
   SHARE_DAYS,

@@ -10,7 +10,8 @@ import type { Member, Prediction, Reaction } from '../engine/room/events.ts';
 import type { LessonPartView } from '../engine/room/hosting.ts';
 import type { Guesses, Rung, Turn } from '../engine/room/match.ts';
 import type { RoomSettings } from '../engine/room/settings.ts';
-import type { RoomGamePhase, SeatOrRed } from '../engine/room/state.ts';
+import type { RoomGamePhase } from '../engine/room/parts/base.ts';
+import type { SeatOrRed } from '../engine/room/parts/members.ts';
 
 export interface SeatView {
   readonly seat: Seat;

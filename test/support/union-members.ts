@@ -6,9 +6,9 @@ import path from 'node:path';
 const ts = createRequire(import.meta.url)('typescript') as typeof import('typescript');
 
 const ROOT = path.join(import.meta.dirname, '../..');
-/** A protocol adds members to the engine's unions from its own files, and so does each part of a class. */
+/** Each part of a class adds members to the class's types from its own file. */
 const AUGMENTATIONS = ts.sys
-  .readDirectory(path.join(ROOT, 'shared'), ['.ts'])
+  .readDirectory(path.join(ROOT, 'shared/class'), ['.ts'])
   .filter((file) => ts.sys.readFile(file)?.includes('\ndeclare module '));
 
 const OPTIONS = { lib: ['lib.es5.d.ts'], types: [], strict: true, module: ts.ModuleKind.Preserve };
@@ -43,7 +43,7 @@ function declaredIn(file: string, name: string) {
   const hasClass = ts
     .createProgram([entry], OPTIONS, host)
     .getSourceFile(path.join(ROOT, 'shared/class/model/class.ts'));
-  const added = AUGMENTATIONS.filter((one) => hasClass !== undefined || !one.includes('/shared/class/'));
+  const added = hasClass ? AUGMENTATIONS : [];
   const program = ts.createProgram([entry, ...added], OPTIONS, host);
   const checker = program.getTypeChecker();
   const source = program.getSourceFile(entry);

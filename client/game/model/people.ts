@@ -1,4 +1,4 @@
-import type { SeatOrRed } from '#shared/engine/room/state.ts';
+import type { SeatOrRed } from '#shared/engine/room/parts/members.ts';
 import type { RoomView, WatcherView } from '#shared/wire/room-view.ts';
 
 export interface RoomMember extends WatcherView {

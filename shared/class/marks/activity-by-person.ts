@@ -7,7 +7,7 @@ import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId, Violation } from '../../engine/game/verdict.ts';
 import { hasActed } from '../../learning/lessons/decisions.ts';
 import type { Member } from '../../engine/room/events.ts';
-import type { SeatOrRed } from '../../engine/room/state.ts';
+import type { SeatOrRed } from '../../engine/room/parts/members.ts';
 import type { Student } from '../model/people.ts';
 import type { PlayedProtocol } from '../protocol.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';

@@ -8,7 +8,8 @@ import { settingsInEffect } from './programs.ts';
 import type { Member, RoomEvent } from './events.ts';
 import type { PlayHistory } from './hosting.ts';
 import { nextInRing, rotationRing } from './rotation.ts';
-import { programSeats, type RoomState } from './state.ts';
+import { programSeats } from './parts/members.ts';
+import type { RoomState } from './state.ts';
 
 function withParts({ story }: Outline, { settings }: RoomState, seats: readonly Seat[]): readonly Seat[] {
   return modeOf(settings) === 'story' ? seats.filter((seat) => story?.seats.includes(seat)) : seats;

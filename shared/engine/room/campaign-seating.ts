@@ -4,7 +4,8 @@ import { campaignSettings, MIN_PLAYERS_FOR_RED, nightOf } from './campaign.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { redCommanderIn } from './finished-nights.ts';
 import { nextInRing, rotationRing } from './rotation.ts';
-import { programSeats, seatOf, type RoomState, type SeatOrRed } from './state.ts';
+import { programSeats, seatOf, type SeatOrRed } from './parts/members.ts';
+import type { RoomState } from './state.ts';
 import type { Outline } from '../game/outline.ts';
 
 const USUAL_ARMIES = 3;

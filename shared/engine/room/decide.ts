@@ -8,15 +8,9 @@ import type { PlayerHelp, Member, Prediction, RoomEvent } from './events.ts';
 import { mayRepeat } from './finished-nights.ts';
 import { grow, rotateSeats, shrinkSeating } from './seating.ts';
 import { settingTableOf, type RoomSettings } from './settings.ts';
-import {
-  awaitsHost,
-  seenSeatOrRed,
-  isCoveredByBot,
-  seatOf,
-  seatOrRedOf,
-  type RoomState,
-  type SeatOrRed,
-} from './state.ts';
+import { awaitsHost } from './parts/intermission.ts';
+import { seenSeatOrRed, isCoveredByBot, seatOf, seatOrRedOf, type SeatOrRed } from './parts/members.ts';
+import type { RoomState } from './state.ts';
 import { changeSides, isTurn, seatForTurn } from './versus.ts';
 import type { Outline } from '../game/outline.ts';
 

@@ -1,6 +1,7 @@
 /** Puts a room together from its parts, and hands each event to those that handle it. */
 import type { Outlined } from '../game/outline.ts';
 import type { RoomEvent } from './events.ts';
+import { basePart } from './parts/base.ts';
 import { battlesPart } from './parts/battles.ts';
 import { campaignPart } from './parts/campaign.ts';
 import { intermissionPart } from './parts/intermission.ts';
@@ -8,7 +9,7 @@ import { lessonPart } from './parts/lesson.ts';
 import { matchPart } from './parts/match.ts';
 import { membersPart } from './parts/members.ts';
 import { COMMON_DEFAULTS } from './settings.ts';
-import type { RoomPart, RoomState } from './state.ts';
+import type { RoomState } from './state.ts';
 
 /** The state before the first event, which replaces these settings. */
 export const NO_ROOM: RoomState = {
@@ -39,28 +40,9 @@ export const NO_ROOM: RoomState = {
   withheld: false,
 };
 
-const basePart: RoomPart = {
-  opened: (_, event) => ({
-    code: event.code,
-    class: event.class ?? null,
-    attempt: event.attempt ?? null,
-    settings: event.settings,
-  }),
-  settled: (_, { settings }) => ({ settings }),
-  resized: ({ settings }, { armies }) => ({ settings: { ...settings, armies } }),
-  frozen: (_, { still }) => ({ frozen: { still } }),
-  thawed: () => ({ frozen: null }),
-  paced: (_, { speed }) => ({ speed }),
-  begun: (_, { session }) => ({ phase: 'playing', session, released: false }),
-  over: () => ({ phase: 'over' }),
-  cleared: () => ({ phase: 'lobby', session: null, released: false }),
-  released: () => ({ released: true }),
-  withheld: (_, { on }) => ({ withheld: on }),
-};
-
 type Handler = (room: RoomState, event: RoomEvent, protocols: Outlined) => Partial<RoomState>;
 
-const PARTS = [basePart, lessonPart, intermissionPart, campaignPart, battlesPart, matchPart, membersPart];
+const PARTS = [basePart, membersPart, battlesPart, campaignPart, intermissionPart, matchPart, lessonPart];
 
 /** Applies an event. It takes all the protocols, because a room can change its protocol between games. */
 export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEvent): RoomState {

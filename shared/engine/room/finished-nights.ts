@@ -3,7 +3,8 @@ import type { FinishedNight } from './parts/campaign.ts';
 import { isProposer } from '../game/seats.ts';
 import { nightOf } from './campaign.ts';
 import type { Member } from './events.ts';
-import type { RoomState, SeatOrRed } from './state.ts';
+import type { SeatOrRed } from './parts/members.ts';
+import type { RoomState } from './state.ts';
 
 /** The finished nights of the current or just ended campaign, including any that were replaced. */
 export function nightsSoFar(outline: Outline, { settings, nights, intermission }: RoomState): readonly FinishedNight[] {

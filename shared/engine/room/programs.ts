@@ -1,6 +1,7 @@
 /** What a room leaves out of its games while a program has a seat. */
 import { PEOPLE_ONLY_SETTINGS, type RoomSettings } from './settings.ts';
-import { programSeats, type RoomState } from './state.ts';
+import { programSeats } from './parts/members.ts';
+import type { RoomState } from './state.ts';
 
 /** A program expects the red army only to delay and copy. */
 export function needsLossless(room: RoomState): boolean {

@@ -3,7 +3,8 @@ import type { Seat } from '../game/seats.ts';
 import { mayTakeSeatOrRed } from './decide.ts';
 import { evolveRoom } from './evolve.ts';
 import type { Member, RoomEvent } from './events.ts';
-import { isCoveredByBot, seatOrRedOf, seatOf, type RoomState, type SeatOrRed } from './state.ts';
+import { isCoveredByBot, seatOrRedOf, seatOf, type SeatOrRed } from './parts/members.ts';
+import type { RoomState } from './state.ts';
 import type { Outlined } from '../game/outline.ts';
 
 /** Somebody who belongs in the room, by the hash of their token. */

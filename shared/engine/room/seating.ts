@@ -1,7 +1,8 @@
 /** Seating for free play when a protocol's outline has a `seating`: the game grows with the number of people, and seats rotate. */
 import type { Member, RoomEvent } from './events.ts';
 import { nextInRing, rotationRing } from './rotation.ts';
-import { seenSeatOrRed, programSeats, type RoomState, type SeatOrRed } from './state.ts';
+import { seenSeatOrRed, programSeats, type SeatOrRed } from './parts/members.ts';
+import type { RoomState } from './state.ts';
 import type { Outline } from '../game/outline.ts';
 import { followsScript } from '../game/mode.ts';
 

@@ -13,7 +13,8 @@ import type { Member, RoomEvent } from './events.ts';
 import { runningMatch, stillToCommand } from './match.ts';
 import { rotationRing } from './rotation.ts';
 import type { RoomSettings } from './settings.ts';
-import { playersIn, type RoomState } from './state.ts';
+import { playersIn } from './parts/members.ts';
+import type { RoomState } from './state.ts';
 
 /** The limits of a commander who plays alone against bots. Deadlines are in milliseconds of game time. */
 const SOLO_LIMITS: RedLimits = { moves: 6, ends: 105_000 };

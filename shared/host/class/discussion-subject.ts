@@ -22,7 +22,7 @@ import { highlightedIn, type ShortlistEntry } from '../../class/questions/discus
 import type { ClassState } from '../../class/model/class.ts';
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import type { Failure } from '../../engine/replay/diagnosis.ts';
-import { sightsIn } from '../../engine/room/state.ts';
+import { sightsIn } from '../../engine/room/parts/members.ts';
 import { NEWEST_GENERATOR, versionedSeed } from '../../learning/questions/question.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassArchive } from './class-archive.ts';

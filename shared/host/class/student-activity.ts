@@ -1,7 +1,7 @@
 import { activityByStudent, type StudentActivity } from '../../class/marks/activity-by-person.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { ClassGameEntry } from '../../class/state/games.ts';
-import { sightsIn } from '../../engine/room/state.ts';
+import { sightsIn } from '../../engine/room/parts/members.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ActivityDeps } from './deps.ts';
 

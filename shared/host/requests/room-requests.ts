@@ -1,7 +1,7 @@
 import { protocolField } from '../../engine/game/protocol-id.ts';
 import { isAtClosingQuestions } from '../../learning/lessons/scene-questions.ts';
 import { mayOpenGame } from '../../engine/room/finished-nights.ts';
-import { seatOf } from '../../engine/room/state.ts';
+import { seatOf } from '../../engine/room/parts/members.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RequestName, Requests } from '../../wire/schemas.ts';
 import { RawJson, jsonObject } from '../base/json-text.ts';

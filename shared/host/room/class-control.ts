@@ -9,7 +9,7 @@ import type { NextNightEvent } from '../../class/steps/missions.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
-import { isCoveredByBot, memberWith, type SeatOrRed } from '../../engine/room/state.ts';
+import { isCoveredByBot, memberWith, type SeatOrRed } from '../../engine/room/parts/members.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { OnCommit } from '../base/stream-writer.ts';

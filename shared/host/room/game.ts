@@ -15,7 +15,7 @@ import { hasEnded, type GameState } from '../../engine/game/state.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
 import type { HostedGame, LessonPartViews } from '../../engine/room/hosting.ts';
-import type { SeatOccupant, SeatOrRed } from '../../engine/room/state.ts';
+import type { SeatOccupant, SeatOrRed } from '../../engine/room/parts/members.ts';
 import type { GameView } from '../../wire/room-view.ts';
 import type { Clock } from '../base/clock.ts';
 import { DamagedStream, type Append, type StoredChunk } from '../base/store.ts';

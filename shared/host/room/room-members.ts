@@ -1,7 +1,7 @@
 import { decideRoomInternal } from '../../engine/room/decide.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { sameName } from '../../engine/room/names.ts';
-import { isOpenToJoin, memberWith } from '../../engine/room/state.ts';
+import { isOpenToJoin, memberWith } from '../../engine/room/parts/members.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { JoinRequestView } from '../../wire/room-view.ts';
 import type { Answer } from '../../wire/wire.ts';

@@ -1,7 +1,7 @@
 /** Tracks the room's subscribers, how much of the game each was sent, and whether the host has gone. */
 import type { Member } from '../../engine/room/events.ts';
 import type { LessonPartView } from '../../engine/room/hosting.ts';
-import { seenSeatOrRed, seatOrRedOf } from '../../engine/room/state.ts';
+import { seenSeatOrRed, seatOrRedOf } from '../../engine/room/parts/members.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { VerdictFrame } from '../../wire/wire.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';

@@ -11,7 +11,9 @@ import { nightOf } from '../../engine/room/campaign.ts';
 import { isNewRole, mayOpenGame, mayRepeat, nightsSoFar } from '../../engine/room/finished-nights.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { LessonPartView } from '../../engine/room/hosting.ts';
-import { awaitsHost, seatOf, type RoomState } from '../../engine/room/state.ts';
+import { awaitsHost } from '../../engine/room/parts/intermission.ts';
+import { seatOf } from '../../engine/room/parts/members.ts';
+import type { RoomState } from '../../engine/room/state.ts';
 import { bestGuessers, ladderOf, NEW_MATCH, runningMatch } from '../../engine/room/match.ts';
 import { nextCommander, playsMatches, turnsToCome } from '../../engine/room/versus.ts';
 import type {

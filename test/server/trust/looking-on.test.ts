@@ -34,7 +34,7 @@ describe('a host who plays', () => {
     host.close();
   });
 
-  // Whoever stands up as host sees everything from then on: shared/engine/room/state.ts still remembers the seat as its own.
+  // Whoever stands up as host sees everything from then on: shared/engine/room/parts/members.ts still remembers the seat as its own.
   test('cannot sit down again after standing up and seeing the whole game', async () => {
     const host = await new LivePlayer(server.origin, 'curious host').open(settingsWith({ walk: [HOUR, HOUR] }));
     await host.sit('A1');

@@ -9,7 +9,7 @@ import { mayOpenGame } from '#shared/engine/room/finished-nights.ts';
 import { outline as march } from '#shared/protocols/paxos/march/outline.ts';
 import { outline as paxos } from '#shared/protocols/paxos/outline.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
-import { seatOrRedOf } from '#shared/engine/room/state.ts';
+import { seatOrRedOf } from '#shared/engine/room/parts/members.ts';
 import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
 import { isLong } from '../../support/seeds.ts';
 

@@ -1,5 +1,5 @@
 import type { Member } from '#shared/engine/room/events.ts';
-import type { SeatOrRed } from '#shared/engine/room/state.ts';
+import type { SeatOrRed } from '#shared/engine/room/parts/members.ts';
 import type { NightPlayer, NightView } from '#shared/wire/room-view.ts';
 import { m } from '#messages';
 import type { PlayerConduct, NightConduct } from './conduct.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SeatOrRed } from '#shared/engine/room/state.ts';
+  import type { SeatOrRed } from '#shared/engine/room/parts/members.ts';
   import Badge from '#client/ui/parts/Badge.svelte';
   import Icon from '#client/ui/parts/Icon.svelte';
 

@@ -3,30 +3,31 @@ import { isBattle, isContested } from '../../game/mode.ts';
 import type { Seat } from '../../game/seats.ts';
 import { NO_SET_STANDINGS, withResult, withVersusResult, type Sets, type VersusResult } from '../battle-set.ts';
 import type { Member, Prediction } from '../events.ts';
-import { GAMES_KEPT, seatOf, withPresentSeats, type RoomPart } from '../state.ts';
+import { GAMES_KEPT, type RoomPart } from './base.ts';
+import { seatOf, type RoomWithMembers } from './members.ts';
 
-declare module '../state.ts' {
-  interface RoomState {
-    /** The room's last battles, oldest first. Absent before the first, and in a class outside a series. */
-    readonly battles?: readonly { readonly session: string; readonly witnesses: readonly Member[] }[];
-    /** Absent until a battle of a set has ended. */
-    readonly sets?: Sets;
-    /** The result of the last game against a friend. */
-    readonly versus?: VersusResult;
-    /** The seats that each member has held in battles with `cunning`. */
-    readonly seatsFought?: SeatsByMember;
-    /** The predictions in the current or last battle. Absent until somebody makes one. */
-    readonly predictions?: readonly (Prediction & { readonly member: Member; readonly seat: Seat | null })[];
-    /** In a class's series of battles, the number of the current, last or upcoming battle. */
-    readonly series?: number | undefined;
-    /** In this series, a bot that covers for a player follows them to their next seat. */
-    readonly keepsBots?: true | undefined;
-    /** In this battle of a series: the rules that each member has learnt, if their class tracks that. */
-    readonly learnt?: Readonly<Record<Member, readonly string[]>> | undefined;
-  }
+export type SeatsByMember = ReadonlyMap<Member, ReadonlySet<Seat>>;
+
+export interface RoomWithBattles extends RoomWithMembers {
+  /** The room's last battles, oldest first. Absent before the first, and in a class outside a series. */
+  readonly battles?: readonly { readonly session: string; readonly witnesses: readonly Member[] }[];
+  /** Absent until a battle of a set has ended. */
+  readonly sets?: Sets;
+  /** The result of the last game against a friend. */
+  readonly versus?: VersusResult;
+  /** The seats that each member has held in battles with `cunning`. */
+  readonly seatsFought?: SeatsByMember;
+  /** The predictions in the current or last battle. Absent until somebody makes one. */
+  readonly predictions?: readonly (Prediction & { readonly member: Member; readonly seat: Seat | null })[];
+  /** In a class's series of battles, the number of the current, last or upcoming battle. */
+  readonly series?: number | undefined;
+  /** In this series, a bot that covers for a player follows them to their next seat. */
+  readonly keepsBots?: true | undefined;
+  /** In this battle of a series: the rules that each member has learnt, if their class tracks that. */
+  readonly learnt?: Readonly<Record<Member, readonly string[]>> | undefined;
 }
 
-export const battlesPart: RoomPart = {
+export const battlesPart: RoomPart<RoomWithBattles> = {
   'in-series': ({ sets }, { number, keepsBots, learnt, newSet }) => ({
     series: number,
     ...(keepsBots && { keepsBots }),
@@ -55,3 +56,16 @@ export const battlesPart: RoomPart = {
     };
   },
 };
+
+/** Adds the seats that the members have now to those that they had before. */
+export function withPresentSeats(
+  { members, chairs, keepsBots }: RoomWithBattles,
+  before: SeatsByMember = new Map(),
+): SeatsByMember {
+  const seats = new Map([...before].filter(([member]) => members.has(member)));
+  for (const [seat, { member, bot }] of chairs) {
+    // Don't count a seat that a bot covered: the bot may have played the whole game, so its player still needs the coach.
+    if (member !== null && !(keepsBots && bot)) seats.set(member, new Set(seats.get(member)).add(seat));
+  }
+  return seats;
+}

@@ -4,7 +4,9 @@ import { protocolIn } from '../../game/protocol-id.ts';
 import { countStars } from '../../game/verdict.ts';
 import { bestRun, type BestRun } from '../best-run.ts';
 import type { Member, Score, SpectatorGuess } from '../events.ts';
-import { GAMES_KEPT, sightsIn, withPresentSeats, type RoomPart, type RoomState, type SeatOrRed } from '../state.ts';
+import { GAMES_KEPT, type RoomPart } from './base.ts';
+import { withPresentSeats, type RoomWithBattles, type SeatsByMember } from './battles.ts';
+import { sightsIn, type SeatOrRed } from './members.ts';
 
 export interface FinishedNight {
   readonly session: string;
@@ -25,24 +27,22 @@ export interface CampaignTotal {
   readonly seconds: number;
 }
 
-declare module '../state.ts' {
-  interface RoomState {
-    /** The last nights of the room's campaigns, oldest first. */
-    readonly nights: readonly FinishedNight[];
-    /** The total score of all the room's nights, by which a class ranks its rooms. */
-    readonly total?: CampaignTotal;
-    /** The room's best campaign run, which outlasts `nights`. Absent until the room has finished a campaign. */
-    readonly best?: BestRun | undefined;
-    /** What `best` was before the last night, in case that night is replaced. */
-    readonly bestBefore?: BestRun | undefined;
-    /** The seats that each member has held at a dawn of a campaign. Watching as a partner doesn't count. */
-    readonly seatsHeld?: SeatsByMember;
-    /** The hunches of the current or last night. */
-    readonly hunches: readonly SpectatorGuess[];
-  }
+export interface RoomWithCampaign extends RoomWithBattles {
+  /** The last nights of the room's campaigns, oldest first. */
+  readonly nights: readonly FinishedNight[];
+  /** The total score of all the room's nights, by which a class ranks its rooms. */
+  readonly total?: CampaignTotal;
+  /** The room's best campaign run, which outlasts `nights`. Absent until the room has finished a campaign. */
+  readonly best?: BestRun | undefined;
+  /** What `best` was before the last night, in case that night is replaced. */
+  readonly bestBefore?: BestRun | undefined;
+  /** The seats that each member has held at a dawn of a campaign. Watching as a partner doesn't count. */
+  readonly seatsHeld?: SeatsByMember;
+  /** The hunches of the current or last night. */
+  readonly hunches: readonly SpectatorGuess[];
 }
 
-export const campaignPart: RoomPart = {
+export const campaignPart: RoomPart<RoomWithCampaign> = {
   begun: (room, { again }) => ({ ...(again && withLastNightReplaced(room)), hunches: [] }),
   guessed: ({ hunches }, { member, yes, right }) => ({ hunches: [...hunches, { member, yes, right }] }),
   over(room, _, protocols) {
@@ -57,7 +57,7 @@ export const campaignPart: RoomPart = {
   },
 };
 
-function withTonight(room: RoomState): readonly FinishedNight[] {
+function withTonight(room: RoomWithCampaign): readonly FinishedNight[] {
   const { settings, session, members, hunches, nights } = room;
   if (modeOf(settings) !== 'campaign' || session === null) return nights;
   const { mission = 1 } = settings;
@@ -65,14 +65,14 @@ function withTonight(room: RoomState): readonly FinishedNight[] {
   return [...nights, tonight].slice(-GAMES_KEPT);
 }
 
-function withLastNightReplaced(room: RoomState): Partial<RoomState> {
+function withLastNightReplaced(room: RoomWithCampaign): Partial<RoomWithCampaign> {
   const last = room.nights.at(-1);
   if (!last?.score) return {};
   const nights = [...room.nights.slice(0, -1), { ...last, replaced: true } as const];
   return { ...totalWith(room, last.score, -1), nights, best: room.bestBefore };
 }
 
-function totalWith(room: RoomState, score: Score, sign: 1 | -1 = 1): Pick<RoomState, 'total'> {
+function totalWith(room: RoomWithCampaign, score: Score, sign: 1 | -1 = 1): Pick<RoomWithCampaign, 'total'> {
   if (score.progress === undefined) return {};
   const { taken = 0, stars = 0, seconds = 0 } = room.total ?? {};
   const total = {

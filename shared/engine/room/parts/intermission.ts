@@ -1,21 +1,20 @@
 /** The pause between two games: whether the next follows by itself, and who is ready for it. */
 import { isBattle, modeOf } from '../../game/mode.ts';
 import type { Member, Reaction } from '../events.ts';
-import { awaitsHost, type RoomPart } from '../state.ts';
+import type { RoomPart } from './base.ts';
+import type { RoomWithBattles } from './battles.ts';
 
-declare module '../state.ts' {
-  interface RoomState {
-    /** True between a campaign's night or a battle of a series and the next, which starts after a countdown. */
-    readonly intermission: boolean;
-    readonly ready: readonly Member[];
-    /** The host is ready to play the last night again. */
-    readonly again?: true | undefined;
-    /** Each member's latest reaction to the last night. */
-    readonly reactions: ReadonlyMap<Member, Reaction>;
-  }
+export interface RoomWithIntermission extends RoomWithBattles {
+  /** True between a campaign's night or a battle of a series and the next, which starts after a countdown. */
+  readonly intermission: boolean;
+  readonly ready: readonly Member[];
+  /** The host is ready to play the last night again. */
+  readonly again?: true | undefined;
+  /** Each member's latest reaction to the last night. */
+  readonly reactions: ReadonlyMap<Member, Reaction>;
 }
 
-export const intermissionPart: RoomPart = {
+export const intermissionPart: RoomPart<RoomWithIntermission> = {
   over: ({ settings, series }) => ({ intermission: modeOf(settings) === 'campaign' || series !== undefined }),
   readied(room, event) {
     const others = room.ready.filter((member) => member !== event.member);
@@ -33,3 +32,8 @@ export const intermissionPart: RoomPart = {
   },
   begun: () => ({ intermission: false, ready: [], reactions: new Map() }),
 };
+
+/** A game among friends is over, and no other follows until their host starts one. */
+export function awaitsHost({ class: ofClass, phase, intermission }: RoomWithIntermission): boolean {
+  return ofClass === null && phase === 'over' && !intermission;
+}

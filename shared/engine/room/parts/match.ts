@@ -2,18 +2,18 @@
 import type { Seat } from '../../game/seats.ts';
 import type { Member } from '../events.ts';
 import { runningMatch, stillToCommand, withLeaver, withTurn, type Match, type TurnResult } from '../match.ts';
-import { playersIn, seatOf, sightsIn, type RoomPart, type RoomState } from '../state.ts';
+import type { RoomPart } from './base.ts';
+import type { RoomWithBattles } from './battles.ts';
+import { playersIn, seatOf, sightsIn } from './members.ts';
 
-declare module '../state.ts' {
-  interface RoomState {
-    /** The match to which the last finished game belonged. */
-    readonly match?: Match | undefined;
-    /** With `versus`: the seat that the red army's commander gave up. */
-    readonly redsSeat?: Seat | undefined;
-  }
+export interface RoomWithMatch extends RoomWithBattles {
+  /** The match to which the last finished game belonged. */
+  readonly match?: Match | undefined;
+  /** With `versus`: the seat that the red army's commander gave up. */
+  readonly redsSeat?: Seat | undefined;
 }
 
-export const matchPart: RoomPart = {
+export const matchPart: RoomPart<RoomWithMatch> = {
   commanded: (room, { member }) => (room.settings.versus ? { redsSeat: seatOf(room, member) ?? undefined } : {}),
   over(room, { turn }) {
     if (turn === undefined) return room.match ? { match: undefined } : {};
@@ -26,7 +26,7 @@ export const matchPart: RoomPart = {
 };
 
 /** A commander who stands down during the game has still had their turn. */
-function matchAfter(room: RoomState, turn: TurnResult): Match {
+function matchAfter(room: RoomWithMatch, turn: TurnResult): Match {
   const commander = [...sightsIn(room)].find(([, sight]) => sight === 'red')?.[0] ?? null;
   return withTurn(
     runningMatch(room.match),
@@ -36,7 +36,7 @@ function matchAfter(room: RoomState, turn: TurnResult): Match {
 }
 
 /** During a game, the match goes on whoever goes, because that game's turn still belongs to it. */
-function withoutPlayer(room: RoomState, match: Match, member: Member): Match {
+function withoutPlayer(room: RoomWithMatch, match: Match, member: Member): Match {
   const others = playersIn(room).filter((player) => player !== member);
   return room.phase === 'playing' ? match : endedIfComplete(match, others);
 }

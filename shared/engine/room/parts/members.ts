@@ -4,36 +4,44 @@ import { protocolIn } from '../../game/protocol-id.ts';
 import type { Seat } from '../../game/seats.ts';
 import type { Member } from '../events.ts';
 import type { RoomSettings } from '../settings.ts';
-import { seatOrRedOf, type RoomPart, type RoomState, type SeatOccupant, type SeatOrRed } from '../state.ts';
+import type { BaseRoom, RoomPart } from './base.ts';
 
-declare module '../state.ts' {
-  interface RoomState {
-    readonly host: Member | null;
-    /** Those who were replaced as host during the running game. Absent if there are none. */
-    readonly formerHosts?: readonly Member[] | undefined;
-    /** Everyone here, with the hash of their token, in order of arrival. */
-    readonly members: ReadonlyMap<Member, string>;
-    /** The number of members who ever joined. It determines the next pseudonym. */
-    readonly joined: number;
-    /** The host has removed a member, so new members need the host's approval. */
-    readonly guarded: boolean;
-    readonly chairs: ReadonlyMap<Seat, SeatOccupant>;
-    /** The seat that each partner shares. */
-    readonly partners: ReadonlyMap<Member, Seat>;
-    readonly red: Member | null;
-    /** The players who were connected but idle when a bot took over for them. Reconnecting doesn't dismiss that bot. */
-    readonly idle?: readonly Member[];
-    /**
-     * The seat, or red army, whose log each member has seen in the running game. A member who knows one seat may not take
-     * another. The key is the token's hash, so the entry survives leaving and rejoining.
-     */
-    readonly held: ReadonlyMap<string, SeatOrRed>;
-  }
+export interface SeatOccupant {
+  readonly member: Member | null;
+  readonly bot: boolean;
+  /** The member is a student's program. */
+  readonly program?: true;
+}
+
+/** The part of a game that a member may see, and so has seen: a seat's log, or the red army's. */
+export type SeatOrRed = Seat | 'red';
+
+export interface RoomWithMembers extends BaseRoom {
+  readonly host: Member | null;
+  /** Those who were replaced as host during the running game. Absent if there are none. */
+  readonly formerHosts?: readonly Member[] | undefined;
+  /** Everyone here, with the hash of their token, in order of arrival. */
+  readonly members: ReadonlyMap<Member, string>;
+  /** The number of members who ever joined. It determines the next pseudonym. */
+  readonly joined: number;
+  /** The host has removed a member, so new members need the host's approval. */
+  readonly guarded: boolean;
+  readonly chairs: ReadonlyMap<Seat, SeatOccupant>;
+  /** The seat that each partner shares. */
+  readonly partners: ReadonlyMap<Member, Seat>;
+  readonly red: Member | null;
+  /** The players who were connected but idle when a bot took over for them. Reconnecting doesn't dismiss that bot. */
+  readonly idle?: readonly Member[];
+  /**
+   * The seat, or red army, whose log each member has seen in the running game. A member who knows one seat may not take
+   * another. The key is the token's hash, so the entry survives leaving and rejoining.
+   */
+  readonly held: ReadonlyMap<string, SeatOrRed>;
 }
 
 const FREE: SeatOccupant = { member: null, bot: false };
 
-export const membersPart: RoomPart = {
+export const membersPart: RoomPart<RoomWithMembers> = {
   opened: (_, { settings }, protocols) => ({ chairs: chairsFor(protocols, settings, new Map()) }),
   joined: (room, { member, token }) => ({
     host: room.host ?? member,
@@ -102,7 +110,7 @@ function chairsFor(
   return new Map(seats.map((seat) => [seat, before.get(seat) ?? FREE]));
 }
 
-function withoutSeat(room: RoomState, member: Member): Pick<RoomState, 'chairs' | 'partners' | 'red'> {
+function withoutSeat(room: RoomWithMembers, member: Member): Pick<RoomWithMembers, 'chairs' | 'partners' | 'red'> {
   // During a game, a bot takes over a vacated seat, so that the game does not stall.
   const left: SeatOccupant = room.phase === 'playing' ? { member: null, bot: true } : FREE;
   return {
@@ -112,13 +120,60 @@ function withoutSeat(room: RoomState, member: Member): Pick<RoomState, 'chairs' 
   };
 }
 
-function heldNow({ held, members, phase }: RoomState, member: Member, sight: SeatOrRed): RoomState['held'] {
+function heldNow({ held, members, phase }: RoomWithMembers, member: Member, sight: SeatOrRed): RoomWithMembers['held'] {
   const token = members.get(member);
   return phase === 'playing' && token !== undefined ? new Map(held).set(token, sight) : held;
 }
 
 /** A host without a seat sees everything, and so cannot return to the seat that they had in this game. */
-function heldAfter({ held, members, phase, host }: RoomState, member: Member): RoomState['held'] {
+function heldAfter({ held, members, phase, host }: RoomWithMembers, member: Member): RoomWithMembers['held'] {
   const token = members.get(member);
   return phase === 'playing' && member === host ? new Map([...held].filter(([other]) => other !== token)) : held;
+}
+
+export function seatOf({ chairs }: RoomWithMembers, member: Member): Seat | null {
+  for (const [seat, chair] of chairs) if (chair.member === member) return seat;
+  return null;
+}
+
+/** The members who have a seat or command the red army, in order of arrival. */
+export function playersIn(room: RoomWithMembers): readonly Member[] {
+  return [...room.members.keys()].filter((member) => member === room.red || seatOf(room, member) !== null);
+}
+
+export function isCoveredByBot({ chairs }: RoomWithMembers, member: Member | null): boolean {
+  return member !== null && [...chairs.values()].some((chair) => chair.member === member && chair.bot);
+}
+
+export function programSeats({ chairs }: RoomWithMembers): readonly Seat[] {
+  return [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
+}
+
+/** The seat, or red army, whose log the member sees at the moment. Null for a watcher. */
+export function seatOrRedOf(room: RoomWithMembers, member: Member): SeatOrRed | null {
+  return seatOf(room, member) ?? room.partners.get(member) ?? (room.red === member ? 'red' : null);
+}
+
+/** The seat, or red army, whose log the member has seen in the current or last game. */
+export function seenSeatOrRed({ held, members }: RoomWithMembers, member: Member): SeatOrRed | null {
+  return held.get(members.get(member) ?? '') ?? null;
+}
+
+export function sightsIn(room: RoomWithMembers): ReadonlyMap<Member, SeatOrRed> {
+  return new Map(
+    [...room.members.keys()].flatMap((member) => {
+      const sight = seenSeatOrRed(room, member);
+      return sight === null ? [] : [[member, sight] as const];
+    }),
+  );
+}
+
+export function memberWith({ members }: RoomWithMembers, tokenHash: string): Member | null {
+  for (const [member, hash] of members) if (hash === tokenHash) return member;
+  return null;
+}
+
+/** Whether people may join without approval. During a game, a player could read a bot's seat under a second name. */
+export function isOpenToJoin({ phase, guarded }: RoomWithMembers): boolean {
+  return phase !== 'playing' && !guarded;
 }

@@ -8,7 +8,7 @@ import { honoursOf } from '#client/game/room/campaign/honours.ts';
 import { teamRankOf } from '#client/game/room/campaign/score.ts';
 import NextNight from '#client/game/room/campaign/NextNight.svelte';
 import { nightBriefing, nightTitle } from '#client/ui/words/nights.ts';
-import type { SeatOrRed } from '#shared/engine/room/state.ts';
+import type { SeatOrRed } from '#shared/engine/room/parts/members.ts';
 import type { CampaignView, NightView, RoomView } from '#shared/wire/room-view.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { friendsView } from '../../support/friends.ts';

@@ -5,7 +5,7 @@ import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { decideRoom } from '#shared/engine/room/decide.ts';
-import { seatOf } from '#shared/engine/room/state.ts';
+import { seatOf } from '#shared/engine/room/parts/members.ts';
 import { outline as twoPhaseCommit } from '#shared/protocols/two-phase-commit/outline.ts';
 
 /** Plays a night with the `first` settings, and another after each change. */

@@ -3,7 +3,7 @@ import { seatsOf } from '#shared/engine/game/seats.ts';
 import type { RoomCommand } from '#shared/engine/room/commands.ts';
 import type { RoomEvent } from '#shared/engine/room/events.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
-import { seatOrRedOf } from '#shared/engine/room/state.ts';
+import { seatOrRedOf } from '#shared/engine/room/parts/members.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../../../support/given-room.ts';
 import { done, refused } from '../../../support/room-decides.ts';
 

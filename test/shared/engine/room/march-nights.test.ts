@@ -5,7 +5,7 @@ import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { decideRoom } from '#shared/engine/room/decide.ts';
 import { isNewRole, nightsSoFar } from '#shared/engine/room/finished-nights.ts';
-import { seatOf } from '#shared/engine/room/state.ts';
+import { seatOf } from '#shared/engine/room/parts/members.ts';
 
 let room, games;
 

@@ -4,7 +4,8 @@ import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
 import { reconcileMembers, type DesiredMember } from '#shared/engine/room/reconcile-members.ts';
 import { evolveRoom } from '#shared/engine/room/evolve.ts';
 import type { RoomEvent } from '#shared/engine/room/events.ts';
-import { seatOf, seatOrRedOf, type RoomState } from '#shared/engine/room/state.ts';
+import { seatOf, seatOrRedOf } from '#shared/engine/room/parts/members.ts';
+import type { RoomState } from '#shared/engine/room/state.ts';
 import { given, OPENED } from '../../../support/given-room.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 

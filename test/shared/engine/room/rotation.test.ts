@@ -8,7 +8,7 @@ import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { decideRoom } from '#shared/engine/room/decide.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
-import { seatOrRedOf } from '#shared/engine/room/state.ts';
+import { seatOrRedOf } from '#shared/engine/room/parts/members.ts';
 import { withEvent } from '../../../support/class-state.ts';
 
 const IDLE = { fresh: [], playing: new Set(), now: 1 };

@@ -3,7 +3,7 @@ import { seatsOf } from '#shared/engine/game/seats.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { gameHeader } from '#shared/engine/room/settings.ts';
 import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
-import { seatOf } from '#shared/engine/room/state.ts';
+import { seatOf } from '#shared/engine/room/parts/members.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../../../support/given-room.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
