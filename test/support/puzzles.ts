@@ -1,7 +1,7 @@
 /** Ways to play puzzles in tests. */
 import { startPosition, type Challenge } from '#shared/protocols/paxos/puzzles/challenge.ts';
 import { legalMove, play } from '#shared/protocols/paxos/puzzles/moves.ts';
-import type { Move, Position } from '#shared/protocols/paxos/puzzles/position.ts';
+import type { Move, PaxosPosition } from '#shared/protocols/paxos/puzzles/position.ts';
 import { puzzles as model } from '#shared/protocols/paxos/puzzles/model.ts';
 import { startIn, type Model, type Types } from '#shared/learning/puzzles/part.ts';
 import { searchForWin, type SearchResult } from '#shared/learning/puzzles/search.ts';
@@ -17,13 +17,13 @@ export function finish<Result>(steps: Generator<unknown, Result>): Result {
 export const solve = (challenge: Challenge, from = startPosition(challenge)): SearchResult<Move> =>
   finish(searchForWin(model, challenge, from));
 
-export function shortestWin(challenge: Challenge, from?: Position): readonly Move[] {
+export function shortestWin(challenge: Challenge, from?: PaxosPosition): readonly Move[] {
   const found = solve(challenge, from);
   if (found.kind !== 'win') throw new Error(`no win: ${found.kind}`);
   return found.moves;
 }
 
-export const endOf = (challenge: Challenge, moves: readonly Move[]): Position =>
+export const endOf = (challenge: Challenge, moves: readonly Move[]): PaxosPosition =>
   moves.reduce((before, move) => play(challenge, before, move), startPosition(challenge));
 
 /** The record of the game with these moves, which include any prologue. */

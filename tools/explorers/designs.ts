@@ -3,13 +3,13 @@ import { writeFileSync } from 'node:fs';
 import { getHeapStatistics } from 'node:v8';
 import { writeRecord } from '#shared/engine/game/record.ts';
 import { MAX_ATTACK_ROUNDS } from '#shared/protocols/paxos/puzzles/design.ts';
-import { timesChosen, type Position as PaxosPosition } from '#shared/protocols/paxos/puzzles/position.ts';
+import { timesChosen, type PaxosPosition } from '#shared/protocols/paxos/puzzles/position.ts';
 import { workshop as paxos } from '#shared/protocols/paxos/puzzles/workshop.ts';
 import type { Types } from '#shared/learning/puzzles/part.ts';
 import { runSearch, searchForWin } from '#shared/learning/puzzles/search.ts';
 import { readDesign, writeDesign, type Design, type Workshop } from '#shared/learning/puzzles/workshop.ts';
 import { ATTACK_LIMITS } from '#shared/protocols/raft/attacks.ts';
-import { GENERALS, moveId, NAMES, type Log, type Position as RaftPosition } from '#shared/protocols/raft/position.ts';
+import { GENERALS, moveId, NAMES, type Log, type RaftPosition } from '#shared/protocols/raft/position.ts';
 import { workshop as raft } from '#shared/protocols/raft/workshop.ts';
 
 const BYTES_PER_POSITION = 400;

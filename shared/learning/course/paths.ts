@@ -32,14 +32,14 @@ function pathOf(item: Item, track: Track): Path {
   return { kind: 'extras', track, chapter, items: chapter.items.filter((one) => !one.core && !STORY.includes(one)) };
 }
 
-interface Position {
+interface PositionOnPath {
   readonly path: Path;
   /** Counts from 1. */
   readonly number: number;
   readonly count: number;
 }
 
-export function positionOnPath(item: Item): Position {
+export function positionOnPath(item: Item): PositionOnPath {
   const path = pathOf(item, trackOf(item));
   return { path, number: path.items.indexOf(item) + 1, count: path.items.length };
 }

@@ -7,7 +7,7 @@ import {
   type General,
   type Id,
   type Log,
-  type Position,
+  type RaftPosition,
 } from './position.ts';
 
 /** Packs a log at four bits per entry, so that one character holds four entries of up to five terms. Places are ignored. */
@@ -47,7 +47,7 @@ function follows(one: readonly number[], other: readonly number[]): boolean {
   return false;
 }
 
-export function positionKey(challenge: Challenge, { generals, orders, last, isIdle }: Position): string | null {
+export function positionKey(challenge: Challenge, { generals, orders, last, isIdle }: RaftPosition): string | null {
   if (isIdle) return null;
   // A raid that erases nothing only helps against a leader: a candidate can do all that a follower can.
   if (last?.kind === 'raid' && challenge.plan.store === 'disk') {

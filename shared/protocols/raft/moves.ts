@@ -13,7 +13,7 @@ import {
   type Id,
   type Log,
   type Move,
-  type Position,
+  type RaftPosition,
   type RefusalReason,
   type VoteRequest,
 } from './position.ts';
@@ -30,7 +30,7 @@ const RECRUIT: General = {
   reigns: [],
 };
 
-const OPENING: Position = {
+const OPENING: RaftPosition = {
   generals: [RECRUIT, RECRUIT, RECRUIT],
   orders: [],
   last: null,
@@ -38,7 +38,7 @@ const OPENING: Position = {
   isIdle: false,
 };
 
-function legalMoves(challenge: Challenge, position: Position): readonly Move[] {
+function legalMoves(challenge: Challenge, position: RaftPosition): readonly Move[] {
   const { terms, orders = Infinity, entries = Infinity, raids = false, cutOff } = challenge;
   const moves: Move[] = [];
   for (const from of GENERALS) {
@@ -60,7 +60,7 @@ function legalMoves(challenge: Challenge, position: Position): readonly Move[] {
 }
 
 /** Each rule returns the same general object if nothing changes, which lets the search skip the move. */
-function play(challenge: Challenge, position: Position, move: Move): Position {
+function play(challenge: Challenge, position: RaftPosition, move: Move): RaftPosition {
   let { generals, orders } = position;
   let refusal = null;
   if ('from' in move) {
@@ -285,4 +285,4 @@ function appendEntry(
   };
 }
 
-export const game = gameOf<Challenge, Position, Move>({ opening: () => OPENING, legalMoves, play, moveId });
+export const game = gameOf<Challenge, RaftPosition, Move>({ opening: () => OPENING, legalMoves, play, moveId });

@@ -83,7 +83,7 @@ export type Move = Delivery | { readonly kind: 'timeout' | 'order' | 'raid'; rea
 /** Why a letter was refused: its term is over, the vote is spent, the candidate's log is behind, or the logs differ. */
 export type RefusalReason = 'stale' | 'voted' | 'behind' | 'mismatch';
 
-export interface Position {
+export interface RaftPosition {
   readonly generals: Each<General>;
   readonly orders: Log;
   readonly last: Move | null;
@@ -99,7 +99,7 @@ export const lastTermOf = (log: Log): number => log.at(-1)?.term ?? 0;
 export const termAt = (log: Log, step: number): number => log[step - 1]?.term ?? 0;
 
 /** The first step at which two routes name different places. */
-export function divergenceStep({ generals }: Position): number | null {
+export function divergenceStep({ generals }: RaftPosition): number | null {
   const { route: longest } = generals.reduce((a, b) => (b.route.length > a.route.length ? b : a));
   const differs = ({ place }: Entry, i: number): boolean =>
     generals.some(({ route }) => i < route.length && route[i]?.place !== place);

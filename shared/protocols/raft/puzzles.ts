@@ -10,12 +10,12 @@ import {
   toOtherAddressee,
   type Challenge,
   type Move,
-  type Position,
+  type RaftPosition,
 } from './position.ts';
 
 export interface Types {
   readonly challenge: Challenge;
-  readonly position: Position;
+  readonly position: RaftPosition;
   readonly move: Move;
 }
 
@@ -200,7 +200,7 @@ function repaired(challenge: Challenge, repair: string): Challenge {
   return { ...challenge, ...WIDER[wrong], repair, plan: { ...challenge.plan, ...WRONG_REPAIRS[wrong] } };
 }
 
-function isWon(challenge: Challenge, position: Position): boolean {
+function isWon(challenge: Challenge, position: RaftPosition): boolean {
   const { isAboutProgress = false, isOutage = false } = challenge;
   if (isOutage) {
     const { generals } = playOutUndisturbed(challenge, position).at(-1) ?? position;
@@ -211,7 +211,7 @@ function isWon(challenge: Challenge, position: Position): boolean {
 }
 
 /** Plays on without the red army: the latest leader, or else the general with the best log, gets every army an order. */
-export function playOutUndisturbed(challenge: Challenge, start: Position): readonly Position[] {
+export function playOutUndisturbed(challenge: Challenge, start: RaftPosition): readonly RaftPosition[] {
   const unlimited = { ...challenge, terms: Infinity, orders: Infinity };
   const latest = Math.max(...start.generals.map(({ term }) => term));
   const merits = start.generals.map(({ role, term, log }) => {
@@ -220,7 +220,7 @@ export function playOutUndisturbed(challenge: Challenge, start: Position): reado
   });
   const best = GENERALS.find((id) => merits[id] === Math.max(...merits)) ?? 0;
 
-  function after(position: Position): readonly Position[] {
+  function after(position: RaftPosition): readonly RaftPosition[] {
     const { role, term, log } = position.generals[best];
     const isDue = (move: Move): boolean => {
       if ('from' in move)
@@ -252,7 +252,7 @@ export function playOutUndisturbed(challenge: Challenge, start: Position): reado
  * Plays a move in a replay, and lets the third general refuse the letter too, because a rule about refusing depends on
  * what both other generals do. If that would change the game, it happens only if the first general also refuses.
  */
-function playToBoth(challenge: Challenge, position: Position, move: Move): Position {
+function playToBoth(challenge: Challenge, position: RaftPosition, move: Move): RaftPosition {
   const alone = game.play(challenge, position, move);
   const { flaw }: Draft = DRAFTS[challenge.puzzle as PuzzleId];
   if ('at' in move || !('stale' in flaw || 'whom' in flaw)) return alone;
@@ -264,7 +264,7 @@ function playToBoth(challenge: Challenge, position: Position, move: Move): Posit
 }
 
 /** Replays an attack against the repaired plan, leaving out moves that have become impossible. */
-function rematch(original: Challenge, attack: readonly Move[], challenge: Challenge): Rematch<Position> {
+function rematch(original: Challenge, attack: readonly Move[], challenge: Challenge): Rematch<RaftPosition> {
   let position = game.opening(challenge);
   const positions = [position];
   let turnsAt: number | undefined;

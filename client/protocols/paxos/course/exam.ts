@@ -13,7 +13,7 @@ import {
   promisesNeededForm,
   provenTimeForm,
 } from '#shared/protocols/paxos/questions/officer-forms.ts';
-import type { Option, Position, Prompt, Question } from '#shared/protocols/paxos/questions/question.ts';
+import type { Option, PaxosSeatPosition, Prompt, Question } from '#shared/protocols/paxos/questions/question.ts';
 import type { DrawExam } from '#client/learning/course/exam.ts';
 
 /** The exam has one question on each of these items, in this order. Their ids are part of a stored attempt's seeds. */
@@ -111,7 +111,7 @@ export const EXAM_COVERAGE: Readonly<Record<Prompt['form'], Asked | Unasked>> = 
   'is-open': unasked(null),
 };
 
-function sendersOf({ letters }: Position, kind: 'promise' | 'accepted'): readonly string[] {
+function sendersOf({ letters }: PaxosSeatPosition, kind: 'promise' | 'accepted'): readonly string[] {
   return letters.flatMap((letter) => (letter.kind === kind ? [letter.from] : [])).sort();
 }
 

@@ -6,7 +6,7 @@ import {
   officerIn,
   repliesNeeded,
   votesNeeded,
-  type Position,
+  type PaxosPosition,
   type Setup,
 } from '#shared/protocols/paxos/puzzles/position.ts';
 import {
@@ -32,7 +32,7 @@ import { ballotLabel, kindWords } from '../words/letters.ts';
 export interface Sale {
   readonly setup: Setup;
   readonly moves: readonly SaleMove[];
-  readonly position: Position;
+  readonly position: PaxosPosition;
   /** Once a leader has been elected, the other server sends nothing. */
   readonly leader: number | null;
 }
@@ -63,7 +63,7 @@ function offered({ setup, position }: Sale, move: SaleMove, title: string, label
   return SALE.legalMove(setup, position, id) === undefined ? [] : [{ id, title, label }];
 }
 
-const isChosen = ({ chosen }: Position, pair: Pair): boolean => chosen.some((one) => samePair(one, pair));
+const isChosen = ({ chosen }: PaxosPosition, pair: Pair): boolean => chosen.some((one) => samePair(one, pair));
 
 function replicaCamp(sale: Sale, replica: number): BoardCamp {
   const { promised, accepted } = generalIn(sale.position, replica);

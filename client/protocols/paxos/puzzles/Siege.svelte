@@ -3,7 +3,7 @@
   import { startPosition, type Challenge } from '#shared/protocols/paxos/puzzles/challenge.ts';
   import type { Types } from '#shared/protocols/paxos/puzzles/model.ts';
   import { movesNamed } from '#shared/protocols/paxos/puzzles/moves.ts';
-  import type { Position } from '#shared/protocols/paxos/puzzles/position.ts';
+  import type { PaxosPosition } from '#shared/protocols/paxos/puzzles/position.ts';
   import { SIEGE_CHALLENGE } from '#shared/protocols/paxos/puzzles/puzzles.ts';
   import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
@@ -20,7 +20,7 @@
   const CHEAT: Challenge = { ...SIEGE_CHALLENGE, plan: { ...SIEGE_CHALLENGE.plan, pick: 'own' } };
 
   /** General 3 never saw a prepare for #2, and refuses #1 all the same. */
-  const showsRaise = ({ last }: Position): boolean =>
+  const showsRaise = ({ last }: PaxosPosition): boolean =>
     last?.move.general === 3 && last.reply?.kind === 'reject' && last.reply.promised === 2;
   const kit = untrack((): PuzzleKit<Types> => ({
     ...puzzleKit,

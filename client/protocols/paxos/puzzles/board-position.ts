@@ -9,7 +9,7 @@ import {
   opening,
   repliesNeeded,
   type Move,
-  type Position,
+  type PaxosPosition,
   type Report,
   type Setup,
 } from '#shared/protocols/paxos/puzzles/position.ts';
@@ -27,11 +27,11 @@ import { ballotLabel, kindWords } from '../words/letters.ts';
 import { proposalLabel, replyLabel } from './words.ts';
 
 interface Game extends Setup {
-  readonly positions: readonly Position[];
-  readonly position: Position;
+  readonly positions: readonly PaxosPosition[];
+  readonly position: PaxosPosition;
 }
 
-export function boardPositionOf(setup: Setup, positions: readonly Position[]): BoardPosition {
+export function boardPositionOf(setup: Setup, positions: readonly PaxosPosition[]): BoardPosition {
   const game = { ...setup, positions, position: positions.at(-1) ?? opening(setup) };
   const { generals, officers, powers: { raid = 0, cut = 0, timeout = 0, restart = 0 } = {} } = setup.cast;
   const { move, request, reply } = game.position.last ?? {};

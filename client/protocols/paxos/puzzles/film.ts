@@ -8,7 +8,7 @@ import {
   generalIn,
   officerIn,
   timesChosen,
-  type Position,
+  type PaxosPosition,
   type Setup,
 } from '#shared/protocols/paxos/puzzles/position.ts';
 import { m } from '#messages';
@@ -17,7 +17,7 @@ import type { ChosenNews } from '#client/learning/puzzles/board-position.ts';
 import { ballotLabel } from '../words/letters.ts';
 import { lateLetterWords, proposalLabel, turnWords } from './words.ts';
 
-export function highlight(setup: Setup, positions: readonly Position[]): string | null {
+export function highlight(setup: Setup, positions: readonly PaxosPosition[]): string | null {
   const position = positions.at(-1);
   if (!position?.last) return null;
   const { move, request, reply, proposed, chose } = position.last;
@@ -52,7 +52,7 @@ const MAX_OPTIONS = 3;
  */
 export function predictionOf(
   { plan }: Setup,
-  positions: readonly Position[],
+  positions: readonly PaxosPosition[],
   isTurningPoint: boolean,
 ): MovePrediction | null {
   const [before, after] = positions.slice(-2);
@@ -99,7 +99,7 @@ export function predictionOf(
 }
 
 /** Explains why an army attacks at a time that its own officer didn't propose, and why another stays behind. */
-export function dawnNewsOf(record: SessionRecord, { generals }: Position): ChosenNews | null {
+export function dawnNewsOf(record: SessionRecord, { generals }: PaxosPosition): ChosenNews | null {
   const events = record.events.filter(isProtocolEvent);
   const letters = events.flatMap((one) => (one.type === 'sent' && one.letter.kind === 'announce' ? [one.letter] : []));
   const [first] = letters;

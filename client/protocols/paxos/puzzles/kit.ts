@@ -2,7 +2,7 @@ import { hintsFor, obstaclesIn, unmatchedVotes } from '#shared/protocols/paxos/p
 import type { Challenge } from '#shared/protocols/paxos/puzzles/challenge.ts';
 import { puzzles, type Types } from '#shared/protocols/paxos/puzzles/model.ts';
 import { hasPromises } from '#shared/protocols/paxos/puzzles/plan.ts';
-import type { Position } from '#shared/protocols/paxos/puzzles/position.ts';
+import type { PaxosPosition } from '#shared/protocols/paxos/puzzles/position.ts';
 import { HEAD_STARTS, type RepairId } from '#shared/protocols/paxos/puzzles/puzzles.ts';
 import { m } from '#messages';
 import { puzzleWordsIn, type PuzzleKit } from '#client/learning/puzzles/kit.ts';
@@ -29,7 +29,7 @@ const DISCOVERIES: Readonly<Partial<Record<RepairId, typeof AskFirst>>> = {
 const SURPRISES: readonly string[] = ['one-reply', 'first-report'];
 
 /** A remark on the position. Without hints, it says what stops the officer who has just moved, or else the next one to start. */
-function remark(challenge: Challenge, position: Position, unaided: boolean): string | null {
+function remark(challenge: Challenge, position: PaxosPosition, unaided: boolean): string | null {
   const { plan, goal } = challenge;
   const mover = position.last?.chose === undefined ? position.last?.move.officer : undefined;
   const obstacles = unaided && position.chosen.length > 0 ? obstaclesIn(challenge, position) : [];

@@ -11,7 +11,7 @@ import {
   opening,
   type General,
   type Move,
-  type Position,
+  type PaxosPosition,
   type Setup,
 } from '#shared/protocols/paxos/puzzles/position.ts';
 import { m } from '#messages';
@@ -37,7 +37,7 @@ const generalsWords = (generals: readonly number[]): string =>
 const seatOf = ({ officer, general }: Move): string =>
   seatLabel(general === undefined ? proposerOf(officer) : acceptorOf(general));
 
-export function turnWords(setup: Setup, positions: readonly Position[]): string {
+export function turnWords(setup: Setup, positions: readonly PaxosPosition[]): string {
   const { plan } = setup;
   const [before = opening(setup), after = before] = positions.slice(-2);
   if (after.last === null) return '';
@@ -71,7 +71,7 @@ export function turnWords(setup: Setup, positions: readonly Position[]): string 
 }
 
 /** Describes the arrival of a delayed letter, given the position in which it was still on its road. */
-export function lateLetterWords(before: Position, { officer = 0, general = 0 }: Move): string {
+export function lateLetterWords(before: PaxosPosition, { officer = 0, general = 0 }: Move): string {
   const { kind, n = 0 } = officerIn(before, officer).stragglers.find((one) => one.general === general) ?? {};
   return (kind === 'prepare' ? m.puzzle_turn_late_prepare : m.puzzle_turn_late_promise)({ general, n });
 }
@@ -93,7 +93,7 @@ function reportWords(plan: Plan, general: number, n: number, accepted: Pair | nu
 }
 
 /** Describes how an officer reacts to a reply. Null if it only counts the reply, which the board shows. */
-function reactionWords(before: Position, after: Position, officer: number): string | null {
+function reactionWords(before: PaxosPosition, after: PaxosPosition, officer: number): string | null {
   const { heard } = officerIn(after, officer);
   if (after.last?.proposed === undefined)
     return heard.length === officerIn(before, officer).heard.length ? m.puzzle_turn_ignored({ officer }) : null;
@@ -103,7 +103,7 @@ function reactionWords(before: Position, after: Position, officer: number): stri
   return (hasReport ? m.puzzle_turn_own_anyway : m.puzzle_turn_own)({ officer, value });
 }
 
-export function puzzleGoalWords(goal: RedArmyGoal, position?: Position): string {
+export function puzzleGoalWords(goal: RedArmyGoal, position?: PaxosPosition): string {
   switch (goal.kind) {
     case 'split':
       return m.puzzle_goal_split();
@@ -136,7 +136,7 @@ export function obstacleWords(plan: Plan, obstacle: OfficerObstacle): string {
 }
 
 /** Why a game can't be won. Its last position is the first lost one, and the words are also true of `now`, which may be later. */
-export function lossWords(challenge: Challenge, positions: readonly Position[], now: Position): string {
+export function lossWords(challenge: Challenge, positions: readonly PaxosPosition[], now: PaxosPosition): string {
   const [before = opening(challenge), after = before] = positions.slice(-2);
   const [choice] = after.chosen;
   if (challenge.goal.kind !== 'split' && choice !== undefined) return m.puzzle_loss_chosen(choice);
@@ -155,7 +155,7 @@ export function lossWords(challenge: Challenge, positions: readonly Position[], 
 }
 
 /** The move hasn't stopped any officer yet, but a win needs it to come at another moment. */
-function tooEarlyWords({ plan }: Setup, { last }: Position): string {
+function tooEarlyWords({ plan }: Setup, { last }: PaxosPosition): string {
   const { officer = 0, general = 0 } = last?.move ?? {};
   if (last?.reply?.kind === 'accepted') return m.puzzle_loss_accepted({ general });
   if (last?.reply?.kind !== 'promise') return m.puzzle_loss_spent();

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { acceptorsOf } from '#shared/engine/game/seats.ts';
-  import type { Position } from '#shared/protocols/paxos/questions/question.ts';
+  import type { PaxosSeatPosition } from '#shared/protocols/paxos/questions/question.ts';
   import type { Table } from '#shared/protocols/paxos/table/table.ts';
   import RoundTable from '../boards/RoundTable.svelte';
 
   /** A table of rounds at the size of a question. With `pointed`, it is a real game, which may be long enough to fold. */
-  let { table, position, pointed }: { table: Table; position: Position; pointed?: number | null } = $props();
+  let { table, position, pointed }: { table: Table; position: PaxosSeatPosition; pointed?: number | null } = $props();
 
   const generals = $derived(acceptorsOf(position.armies));
 </script>

@@ -4,7 +4,7 @@ import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
 import { isRequest, type Letter, type Reply } from '#shared/protocols/paxos/letters.ts';
 import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
-import type { Option, PosedQuestion, Position, Prompt } from '#shared/protocols/paxos/questions/question.ts';
+import type { Option, PosedQuestion, PaxosSeatPosition, Prompt } from '#shared/protocols/paxos/questions/question.ts';
 import type { Line } from '#client/ui/board/Notebook.svelte';
 import { m } from '#messages';
 import type { PictureEvent, OptionFace, QuestionPicture } from '#client/learning/questions/presenter.ts';
@@ -33,7 +33,10 @@ function givensOf(prompt: Prompt): readonly string[] {
 }
 
 /** Shows as much of a position as a question of this form needs. */
-export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Position, form: Form): QuestionPicture {
+export function pictureOfPosition(
+  { armies, seat, letters, votes, notebook }: PaxosSeatPosition,
+  form: Form,
+): QuestionPicture {
   const whole = summaryOf(seat, letters, form);
   const isLong = ON_KNOWLEDGE.has(form) && whole.length > MANY_CARDS;
   const telling = letters.filter(({ kind }) => kind !== 'prepare' && kind !== 'reject');

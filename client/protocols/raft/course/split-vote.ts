@@ -1,6 +1,6 @@
 /** Elections against the clock, as in section 5.2 of the Raft paper. Times are in milliseconds. */
 import { Dice } from '#shared/engine/game/dice.ts';
-import { GENERALS, moveId, type Each, type Id, type Position } from '#shared/protocols/raft/position.ts';
+import { GENERALS, moveId, type Each, type Id, type RaftPosition } from '#shared/protocols/raft/position.ts';
 import { playMoves, UNLIMITED, type Played } from './played.ts';
 
 export const FLIGHT = 30;
@@ -46,10 +46,10 @@ export function randomTimeouts(roll: number): Each<number> {
   return [wait(), wait(), wait()];
 }
 
-export const leadersIn = ({ generals }: Position): readonly Id[] =>
+export const leadersIn = ({ generals }: RaftPosition): readonly Id[] =>
   GENERALS.filter((id) => generals[id].role === 'leader');
 
-export const isTied = ({ generals }: Position): boolean => GENERALS.every((id) => generals[id].votedFor === id);
+export const isTied = ({ generals }: RaftPosition): boolean => GENERALS.every((id) => generals[id].votedFor === id);
 
 /** The moves of this many terms in which all three stood at once. */
 export const tiedTermMoves = (terms: number): readonly string[] =>

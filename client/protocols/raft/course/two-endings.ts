@@ -1,6 +1,6 @@
 /** Panel (c) of the Raft paper's Figure 8, with three generals who keep every rule, and the two ways in which it can end. */
 import { runSearch, searchForWin } from '#shared/learning/puzzles/search.ts';
-import { moveId, termAt, type Challenge, type Position } from '#shared/protocols/raft/position.ts';
+import { moveId, termAt, type Challenge, type RaftPosition } from '#shared/protocols/raft/position.ts';
 import { puzzles } from '#shared/protocols/raft/puzzles.ts';
 import { playMoves, UNLIMITED, type Played } from './played.ts';
 
@@ -17,18 +17,18 @@ export type Figure8Ending = (typeof ENDINGS)[number];
 /** Only C stands for election, and only A gives an order. */
 export const isOffered = (move: string): boolean => !['tA', 'tB', 'oC'].includes(move);
 
-export const isCommitted = ({ generals: [a] }: Position): boolean => a.route.length > 0;
-export const isFordErased = ({ generals }: Position): boolean => generals.every(({ log }) => termAt(log, 1) === 1);
+export const isCommitted = ({ generals: [a] }: RaftPosition): boolean => a.route.length > 0;
+export const isFordErased = ({ generals }: RaftPosition): boolean => generals.every(({ log }) => termAt(log, 1) === 1);
 
 /** The entry Mill counts as kept only once it is committed and C has asked for a vote. */
-export function figure8EndingOf(position: Position): Figure8Ending | null {
+export function figure8EndingOf(position: RaftPosition): Figure8Ending | null {
   const [a, b] = position.generals;
   if (termAt(a.log, 1) !== 1 || termAt(b.log, 1) !== 1) return 'lost';
   return isCommitted(position) && position.last?.kind === 'request' ? 'kept' : null;
 }
 
 /** The shortest way to an ending, or null if there is none. */
-export function movesToEnding(ending: Figure8Ending, from: Position): readonly string[] | null {
+export function movesToEnding(ending: Figure8Ending, from: RaftPosition): readonly string[] | null {
   const model: typeof puzzles = {
     ...puzzles,
     legalMoves: (...game) => puzzles.legalMoves(...game).filter((move) => isOffered(moveId(move))),

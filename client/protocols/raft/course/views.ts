@@ -1,4 +1,4 @@
-import { GENERALS, type Position } from '#shared/protocols/raft/position.ts';
+import { GENERALS, type RaftPosition } from '#shared/protocols/raft/position.ts';
 import type { BoardView, EntryView, LetterView } from '../board/view.ts';
 import { isTied, leadersIn } from './split-vote.ts';
 
@@ -15,7 +15,7 @@ export function withNoOps(view: BoardView, term: number): BoardView {
 }
 
 /** The letters that follow an election, which the puzzles' model leaves out: everybody's refusals, or a leader's heartbeats. */
-export function lettersAfterElection(position: Position): readonly LetterView[] {
+export function lettersAfterElection(position: RaftPosition): readonly LetterView[] {
   const [senders, body] = isTied(position)
     ? ([GENERALS, { kind: 'request-reply', isRefusal: true }] as const)
     : ([leadersIn(position), { kind: 'append', step: 1, entries: [] }] as const);

@@ -5,7 +5,7 @@ import {
   termAt,
   type Challenge,
   type Move,
-  type Position,
+  type RaftPosition,
 } from '#shared/protocols/raft/position.ts';
 import { puzzles, type Types } from '#shared/protocols/raft/puzzles.ts';
 import { m } from '#messages';
@@ -22,7 +22,7 @@ import { highlight, lastTurn, milestoneWords, moveWords, pileWords, turnWords } 
 import searchScript from './search.worker.ts?worker&url';
 
 /** Three hints: where the armies should end up, the next intermediate goal, and the move itself. */
-function hints(challenge: Challenge, position: Position, solution: readonly Move[]): readonly Hint<Types>[] {
+function hints(challenge: Challenge, position: RaftPosition, solution: readonly Move[]): readonly Hint<Types>[] {
   const positions = puzzles.positionsOf(challenge, solution, position);
   const end = positions.at(-1) ?? position;
   const step = divergenceStep(end) ?? 0;
@@ -42,12 +42,12 @@ function hints(challenge: Challenge, position: Position, solution: readonly Move
 }
 
 /** The name of the general whose log ends in an earlier term than both others', if there is one. */
-function outdatedIn({ generals }: Position): string | undefined {
+function outdatedIn({ generals }: RaftPosition): string | undefined {
   const ends = generals.map(({ log }) => termAt(log, log.length));
   return NAMES[ends.findIndex((own, id) => ends.every((other, i) => i === id || other > own))];
 }
 
-function lossWords(challenge: Challenge, positions: readonly Position[]): string {
+function lossWords(challenge: Challenge, positions: readonly RaftPosition[]): string {
   const turn = lastTurn(challenge, positions);
   if (turn === null) return '';
   const { before, after, move } = turn;
@@ -62,7 +62,7 @@ function lossWords(challenge: Challenge, positions: readonly Position[]): string
 }
 
 /** Describes the limits on timeouts and orders, which explain why their buttons run out. */
-function limitsOf({ terms, orders, entries = 0 }: Challenge, positions: readonly Position[]): string {
+function limitsOf({ terms, orders, entries = 0 }: Challenge, positions: readonly RaftPosition[]): string {
   if (orders === undefined) return m.raft_board_entries({ terms, entries });
   return m.raft_board_orders_left({ terms, count: Math.max(0, orders - (positions.at(-1)?.orders.length ?? 0)) });
 }

@@ -9,7 +9,7 @@ import {
   type Delivery,
   type Id,
   type Log,
-  type Position,
+  type RaftPosition,
 } from '#shared/protocols/raft/position.ts';
 import { puzzles } from '#shared/protocols/raft/puzzles.ts';
 import type { MovePrediction } from '#client/learning/puzzles/kit.ts';
@@ -194,7 +194,7 @@ function questionOn(turn: PlayedTurn): MovePrediction | null {
 /** Asks about the move that the repair changes, or else about one that the right repair would have changed. */
 export function predictionOf(
   challenge: Challenge,
-  positions: readonly Position[],
+  positions: readonly RaftPosition[],
   isTurningPoint: boolean,
 ): MovePrediction | null {
   const turn = lastTurn(challenge, positions);

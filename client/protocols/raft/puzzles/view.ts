@@ -5,7 +5,7 @@ import {
   NAMES,
   type Challenge,
   type Delivery,
-  type Position,
+  type RaftPosition,
 } from '#shared/protocols/raft/position.ts';
 import { m } from '#messages';
 import { capitalised } from '#client/ui/words/text.ts';
@@ -14,7 +14,7 @@ import { knowsOfDuplicates } from './plan.ts';
 import { isRefusalMissed, moveWords } from './words.ts';
 
 /** A letter shows a field only if the plan has the rule that reads it. */
-function bodyOf({ plan }: Challenge, { generals }: Position, { kind, from, term, step }: Delivery): LetterBody {
+function bodyOf({ plan }: Challenge, { generals }: RaftPosition, { kind, from, term, step }: Delivery): LetterBody {
   if (kind === 'request') {
     const { length, lastTerm } = findByTerm(generals[from].requests, term);
     return plan.whom === 'anyone' ? { kind } : { kind, lastStep: length, lastTerm };
@@ -33,7 +33,7 @@ function labelOf(move: string, body: LetterBody): string {
   return m.raft_board_append_label({ move, term: body.previousTerm });
 }
 
-function letterOf(challenge: Challenge, position: Position, letter: Delivery, isCopy: boolean): LetterView {
+function letterOf(challenge: Challenge, position: RaftPosition, letter: Delivery, isCopy: boolean): LetterView {
   const { isIdle } = game.play(challenge, position, letter);
   const body = bodyOf(challenge, position, letter);
   const first = labelOf(capitalised(moveWords(position, letter)), body);
@@ -49,7 +49,7 @@ function letterOf(challenge: Challenge, position: Position, letter: Delivery, is
 }
 
 /** The refusals that a picture needs: one that is captured, or all those of a letter that went to both others. */
-function refusalsIn(position: Position): readonly LetterView[] {
+function refusalsIn(position: RaftPosition): readonly LetterView[] {
   const { last, generals, refusal, alsoRefused } = position;
   if (last === null || 'at' in last) return [];
   const kind = last.kind === 'request' ? 'request-reply' : 'append-reply';
@@ -62,13 +62,13 @@ function refusalsIn(position: Position): readonly LetterView[] {
   });
 }
 
-function lastIn({ last, refusal, alsoRefused }: Position): BoardView['last'] {
+function lastIn({ last, refusal, alsoRefused }: RaftPosition): BoardView['last'] {
   if (last === null) return undefined;
   if ('at' in last) return { at: last.at };
   return { at: last.to, answer: refusal === null ? 'accepted' : 'refused', alsoRefused };
 }
 
-export function boardViewOf(challenge: Challenge, positions: readonly Position[]): BoardView {
+export function boardViewOf(challenge: Challenge, positions: readonly RaftPosition[]): BoardView {
   const position = positions.at(-1) ?? game.opening(challenge);
   const moves = game.legalMoves(challenge, position);
   const servers = GENERALS.map((id): ServerView => {

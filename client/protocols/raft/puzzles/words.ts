@@ -9,7 +9,7 @@ import {
   type Id,
   type Log,
   type Move,
-  type Position,
+  type RaftPosition,
 } from '#shared/protocols/raft/position.ts';
 import { m } from '#messages';
 import { listed, sentences } from '#client/ui/words/text.ts';
@@ -18,7 +18,7 @@ import { placeName } from '../board/places.ts';
 export const placesIn = (log: Log): string => listed(log.map(placeName));
 
 /** The log that a leader's letter was copied from. */
-export const letterSourceLog = ({ generals }: Position, { kind, from, term }: Delivery): Log =>
+export const letterSourceLog = ({ generals }: RaftPosition, { kind, from, term }: Delivery): Log =>
   kind === 'request' ? [] : findByTerm(generals[from].reigns, term).log;
 
 type Facts = Pick<Delivery, 'kind' | 'term' | 'step'> &
@@ -27,7 +27,7 @@ type Facts = Pick<Delivery, 'kind' | 'term' | 'step'> &
     readonly entry: number;
   };
 
-export function letterTextParams(position: Position, letter: Delivery): Facts {
+export function letterTextParams(position: RaftPosition, letter: Delivery): Facts {
   const { from, to, step } = letter;
   const log = letterSourceLog(position, letter);
   return {
@@ -40,7 +40,7 @@ export function letterTextParams(position: Position, letter: Delivery): Facts {
 }
 
 /** A move as an instruction, without a capital letter. */
-export function moveWords(position: Position, move: Move): string {
+export function moveWords(position: RaftPosition, move: Move): string {
   return 'at' in move
     ? m.raft_move_power({ kind: move.kind, who: NAMES[move.at] })
     : m.raft_move_letter(letterTextParams(position, move));
@@ -48,12 +48,12 @@ export function moveWords(position: Position, move: Move): string {
 
 export interface PlayedTurn {
   readonly challenge: Challenge;
-  readonly before: Position;
-  readonly after: Position;
+  readonly before: RaftPosition;
+  readonly after: RaftPosition;
   readonly move: Move;
 }
 
-export function lastTurn(challenge: Challenge, positions: readonly Position[]): PlayedTurn | null {
+export function lastTurn(challenge: Challenge, positions: readonly RaftPosition[]): PlayedTurn | null {
   const [before, after] = positions.slice(-2);
   return before === undefined || !after?.last ? null : { challenge, before, after, move: after.last };
 }
@@ -166,7 +166,7 @@ function staleWords({ challenge: { plan }, before }: PlayedTurn, letter: Deliver
 }
 
 /** In Raft, a refusal from a later term makes its addressee step down. In this model, no refusal ever arrives. */
-export function isRefusalMissed({ generals }: Position, { from, to }: Delivery): boolean {
+export function isRefusalMissed({ generals }: RaftPosition, { from, to }: Delivery): boolean {
   return generals[from].role !== 'follower' && generals[from].term < generals[to].term;
 }
 
@@ -242,7 +242,7 @@ function powerWords({ after }: PlayedTurn, { kind, at }: Exclude<Move, Delivery>
   return kind === 'timeout' ? m.raft_turn_timeout({ who, term }) : m.raft_turn_raid({ who });
 }
 
-export function turnWords(challenge: Challenge, positions: readonly Position[]): string {
+export function turnWords(challenge: Challenge, positions: readonly RaftPosition[]): string {
   const turn = lastTurn(challenge, positions);
   if (turn === null) return '';
   const { move, before, after } = turn;
@@ -269,7 +269,7 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
 }
 
 /** Explains why letters went into the pile: one changed nothing, or none that a move sent would. */
-export function pileWords(challenge: Challenge, position: Position): string | null {
+export function pileWords(challenge: Challenge, position: RaftPosition): string | null {
   const { last, isIdle, refusal, generals } = position;
   if (last === null || last.kind === 'raid' || !('at' in last))
     return isIdle && refusal === null ? m.raft_board_piled() : null;
@@ -283,7 +283,7 @@ export function pileWords(challenge: Challenge, position: Position): string | nu
 }
 
 /** Describes an election, a march or a loss, if the last move caused one. */
-export function milestoneWords(challenge: Challenge, positions: readonly Position[]): string | null {
+export function milestoneWords(challenge: Challenge, positions: readonly RaftPosition[]): string | null {
   const turn = lastTurn(challenge, positions);
   if (turn === null) return null;
   const { move } = turn;
@@ -291,7 +291,7 @@ export function milestoneWords(challenge: Challenge, positions: readonly Positio
 }
 
 /** The gist of the last move, unless it is routine. */
-export function highlight(challenge: Challenge, positions: readonly Position[]): string | null {
+export function highlight(challenge: Challenge, positions: readonly RaftPosition[]): string | null {
   const turn = lastTurn(challenge, positions);
   if (turn === null || 'at' in turn.move) return milestoneWords(challenge, positions);
   const gist =

@@ -6,7 +6,7 @@ import {
   seatOfCamp,
   type Challenge,
   type Move,
-  type Position,
+  type TwoPhasePosition,
 } from '#shared/protocols/two-phase-commit/puzzles/position.ts';
 import { m } from '#messages';
 import type {
@@ -24,7 +24,7 @@ import { isAboutDoubt, moveWords } from './words.ts';
 const voteFrom = (camp: number): RoadSpot => ({ from: seatOfCamp(camp), to: seatOfCamp(0), row: 0 });
 const letterTo = (camp: number): RoadSpot => ({ from: seatOfCamp(0), to: seatOfCamp(camp), row: 1 });
 
-export function boardPositionOf(challenge: Challenge, positions: readonly Position[]): BoardPosition {
+export function boardPositionOf(challenge: Challenge, positions: readonly TwoPhasePosition[]): BoardPosition {
   const position = positions.at(-1) ?? GAME.opening(challenge);
 
   /** Empty if the move isn't legal. */
@@ -78,19 +78,19 @@ export function boardPositionOf(challenge: Challenge, positions: readonly Positi
  * The first puzzle offers a time-out only where a win may depend on it: to an officer whose plan mentions one, and to a
  * general whose prepare the commit has replaced.
  */
-function needsTimeOut(challenge: Challenge, position: Position, camp: number): boolean {
+function needsTimeOut(challenge: Challenge, position: TwoPhasePosition, camp: number): boolean {
   if (isAboutDoubt(challenge)) return true;
   if (camp === 0) return challenge.plan.commit === 'quiet-majority';
   return campIn(position, 0).state === 'committed' && campIn(position, camp).state === 'working';
 }
 
 /** Gives the rule for a general's time-out when the first puzzle first offers one. */
-export function timeoutRemark(challenge: Challenge, position: Position): string | null {
+export function timeoutRemark(challenge: Challenge, position: TwoPhasePosition): string | null {
   const isOffered = generalsIn(position).some((general) => needsTimeOut(challenge, position, general));
   return isOffered && !isAboutDoubt(challenge) ? m.tpc_puzzle_new_time_out() : null;
 }
 
-function standingOf({ ready }: Challenge, position: Position, camp: number): CampLabel {
+function standingOf({ ready }: Challenge, position: TwoPhasePosition, camp: number): CampLabel {
   if (campIn(position, camp).isDown) return { entry: m.tpc_puzzle_down(), look: 'alarm' };
   if (camp > 0) return ready[camp - 1] ? { label: m.tpc_puzzle_ready() } : { entry: m.tpc_puzzle_unready() };
   if (position.yes.length === 0) return { label: m.tpc_puzzle_no_votes() };

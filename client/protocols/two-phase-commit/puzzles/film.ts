@@ -4,7 +4,7 @@ import {
   GAME,
   seatOfCamp,
   type Challenge,
-  type Position,
+  type TwoPhasePosition,
 } from '#shared/protocols/two-phase-commit/puzzles/position.ts';
 import { m } from '#messages';
 import type { MovePrediction } from '#client/learning/puzzles/kit.ts';
@@ -12,7 +12,7 @@ import { cast } from '../cast.ts';
 import { kindWords } from '../words.ts';
 import { turnWords } from './words.ts';
 
-export function highlight(challenge: Challenge, positions: readonly Position[]): string | null {
+export function highlight(challenge: Challenge, positions: readonly TwoPhasePosition[]): string | null {
   const [before, after] = positions.slice(-2);
   if (before === undefined || !after?.move) return null;
   for (const [camp, { state }] of after.camps.entries()) {
@@ -25,7 +25,7 @@ export function highlight(challenge: Challenge, positions: readonly Position[]):
 }
 
 /** Asks about a vote that reaches the officer, or about a time-out that makes the plan decide. */
-export function predictionOf(challenge: Challenge, positions: readonly Position[]): MovePrediction | null {
+export function predictionOf(challenge: Challenge, positions: readonly TwoPhasePosition[]): MovePrediction | null {
   const [before, after] = positions.slice(-2);
   if (before === undefined || !after?.move) return null;
   const { kind, camp } = after.move;

@@ -8,7 +8,7 @@ import {
   seatOfCamp,
   type Challenge,
   type Move,
-  type Position,
+  type TwoPhasePosition,
 } from '#shared/protocols/two-phase-commit/puzzles/position.ts';
 import { m } from '#messages';
 import { terms } from '#client/platform/i18n/terms.svelte.ts';
@@ -32,7 +32,7 @@ const DOUBT = {
 };
 
 /** The plan's pseudocode: the lines that the puzzle is about, and any others that the game has run so far. */
-export function planOf(challenge: Challenge, positions: readonly Position[] = []): readonly PlanSection[] {
+export function planOf(challenge: Challenge, positions: readonly TwoPhasePosition[] = []): readonly PlanSection[] {
   const { plan } = challenge;
   const shown = new Set<LineId>([
     'prepare',
@@ -72,12 +72,12 @@ export function planOf(challenge: Challenge, positions: readonly Position[] = []
 export const isAboutDoubt = ({ powers }: Challenge): boolean => powers.raid > 0;
 
 /** The camp that told a general the decision when it asked around, if one did. */
-function informant({ acts }: Position): string | null {
+function informant({ acts }: TwoPhasePosition): string | null {
   const answer = acts.findLast((act) => act.type === 'answered');
   return answer === undefined || answer.reply?.kind === 'unsure' ? null : cast.label(answer.by);
 }
 
-function linesRun(position: Position): readonly LineId[] {
+function linesRun(position: TwoPhasePosition): readonly LineId[] {
   const { move, acts } = position;
   if (move === null) return ['prepare'];
   if (move.kind === 'raid') return [];
@@ -94,7 +94,7 @@ function linesRun(position: Position): readonly LineId[] {
 
 const nameOf = (letter: { readonly kind: string } | null): string => (letter === null ? '' : kindWords(letter.kind));
 
-export function turnWords(challenge: Challenge, positions: readonly Position[]): string {
+export function turnWords(challenge: Challenge, positions: readonly TwoPhasePosition[]): string {
   const [before = GAME.opening(challenge), after = before] = positions.slice(-2);
   if (after.move === null) return '';
   const { kind, camp } = after.move;
@@ -126,7 +126,7 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
   }
 }
 
-function reactionWords(before: Position, after: Position, camp: number): string {
+function reactionWords(before: TwoPhasePosition, after: TwoPhasePosition, camp: number): string {
   if (decisionIn(campIn(before, camp).state) !== null) return m.tpc_puzzle_then_too_late();
   const decision = decisionIn(campIn(after, camp).state);
   if (decision === null) return camp === 0 ? m.tpc_puzzle_then_needs_more() : m.tpc_puzzle_then_waits();
@@ -134,14 +134,14 @@ function reactionWords(before: Position, after: Position, camp: number): string 
   return decision === 'commit' ? m.tpc_puzzle_then_attacks({ army: camp }) : m.tpc_puzzle_then_leaves({ army: camp });
 }
 
-export function lossWords(challenge: Challenge, positions: readonly Position[]): string {
+export function lossWords(challenge: Challenge, positions: readonly TwoPhasePosition[]): string {
   const { move, camps } = positions.at(-1) ?? GAME.opening(challenge);
   if (move?.kind === 'raid') return m.tpc_puzzle_loss_raid();
   return camps.some(({ state }) => state === 'committed') ? m.tpc_puzzle_loss_commit() : m.tpc_puzzle_loss_abort();
 }
 
 /** A move as an instruction, without a capital letter. */
-export function moveWords({ kind, camp }: Move, position: Position): string {
+export function moveWords({ kind, camp }: Move, position: TwoPhasePosition): string {
   const who = cast.label(seatOfCamp(camp));
   const { letter, vote } = campIn(position, camp);
   if (kind === 'deliver') return m.tpc_puzzle_move_deliver({ who, letter: nameOf(letter) });
@@ -151,7 +151,11 @@ export function moveWords({ kind, camp }: Move, position: Position): string {
   });
 }
 
-export function hints(challenge: Challenge, position: Position, solution: readonly Move[]): readonly Hint<Types>[] {
+export function hints(
+  challenge: Challenge,
+  position: TwoPhasePosition,
+  solution: readonly Move[],
+): readonly Hint<Types>[] {
   const end = GAME.positionsOf(challenge, solution, position).at(-1) ?? position;
   const armyThat = (state: string): number => generalsIn(end).find((army) => campIn(end, army).state === state) ?? 0;
   const ending = m.tpc_puzzle_hint_ending({ attacks: armyThat('committed'), leaves: armyThat('aborted') });

@@ -37,11 +37,11 @@ function packGame(protocol: Protocol, record: Linked['played'], all: ShownGame['
 }
 
 /** `line` counts the link's side lines from 1. */
-type Position = Pick<Linked, 'seq' | 'as' | 'hidesFuture'> & { readonly line?: number };
+type LinkedMoment = Pick<Linked, 'seq' | 'as' | 'hidesFuture'> & { readonly line?: number };
 
 /** The query and the fragment of either kind of link. Null if a part is missing, or they are too long. */
 export function queryAndFragment(
-  { seq, as = 'all', line = 0, hidesFuture }: Position,
+  { seq, as = 'all', line = 0, hidesFuture }: LinkedMoment,
   parts: readonly (string | null)[],
 ): string | null {
   const fragment = parts.join('~');

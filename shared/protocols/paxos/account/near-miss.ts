@@ -15,7 +15,7 @@ import {
   searchAfter,
   splitPlans,
   type Phase,
-  type Position,
+  type SearchState,
   type Proposal,
   type Round,
 } from './split-search.ts';
@@ -54,9 +54,9 @@ export function nearMissPlans(
   mistake: Pick<Mistake, 'seq' | 'letter'>,
   times: readonly string[],
   believed?: string,
-): { readonly start: Position; readonly chosen: Proposal | null; readonly plans: readonly (readonly Phase[])[] } {
+): { readonly start: SearchState; readonly chosen: Proposal | null; readonly plans: readonly (readonly Phase[])[] } {
   const { search, start: now, chosen } = searchAfter(game, mistake.seq, times);
-  const start: Position = {
+  const start: SearchState = {
     ...now,
     rounds: [...now.rounds, ...newRounds(game, mistake)],
     chosen: [...new Set([...now.chosen, believed ?? []].flat())],

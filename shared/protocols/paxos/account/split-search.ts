@@ -41,7 +41,7 @@ export interface Round {
 }
 
 /** A search state. Each general acts on their notebook, even if the mistake has corrupted it. */
-export interface Position {
+export interface SearchState {
   readonly notebooks: Readonly<Record<Acceptor, Notebook>>;
   readonly rounds: readonly Round[];
   readonly proposals: readonly Proposal[];
@@ -73,7 +73,7 @@ export function searchAfter(
   game: IndexedGame,
   seq: number,
   times: readonly string[],
-): { readonly search: Search; readonly start: Position; readonly chosen: Proposal | null } {
+): { readonly search: Search; readonly start: SearchState; readonly chosen: Proposal | null } {
   const { header } = game.index;
   const { referee } = review(header, eventsUpTo(game, seq).filter(isProtocolEvent));
   const generals = acceptorsOf(header.armies);
@@ -85,7 +85,7 @@ export function searchAfter(
     allowsTies: true,
     phasesLeft: MAX_PHASES,
   };
-  const start: Position = {
+  const start: SearchState = {
     notebooks: Object.fromEntries(generals.map((general) => [general, generalIn(referee, general).notebook])),
     rounds: openRounds(game, seq),
     proposals: proposalsBy(game, seq),
@@ -97,7 +97,7 @@ export function searchAfter(
 }
 
 /** Unjudged plans that get a second value chosen, shortest first. */
-export function splitPlans(search: Search, start: Position): readonly (readonly Phase[])[] {
+export function splitPlans(search: Search, start: SearchState): readonly (readonly Phase[])[] {
   const budget = search.phasesLeft;
   return [start, ...preludes({ ...search }, start)]
     .slice(0, MAX_STARTS)
@@ -138,11 +138,16 @@ function proposalsBy(game: IndexedGame, seq: number): readonly Proposal[] {
   });
 }
 
-const notebookOf = ({ notebooks }: Pick<Position, 'notebooks'>, general: Acceptor): Notebook =>
+const notebookOf = ({ notebooks }: Pick<SearchState, 'notebooks'>, general: Acceptor): Notebook =>
   notebooks[general] ?? EMPTY_NOTEBOOK;
 
 /** Phase 1, up to the proposal. It has several outcomes only if two reports share the highest number. */
-function ask(search: Search, position: Position, round: Round, majority: readonly Acceptor[]): readonly Position[] {
+function ask(
+  search: Search,
+  position: SearchState,
+  round: Round,
+  majority: readonly Acceptor[],
+): readonly SearchState[] {
   if ((search.phasesLeft -= 1) < 0) return [];
   const { officer, n, promises, held } = round;
   const generals = search.generals.filter((one) => majority.includes(one) || held.includes(one));
@@ -172,7 +177,7 @@ function ask(search: Search, position: Position, round: Round, majority: readonl
 }
 
 /** Phase 2: each way in which `count` more generals can accept the proposal. */
-function vote(search: Search, position: Position, proposal: Proposal, count: number): readonly Position[] {
+function vote(search: Search, position: SearchState, proposal: Proposal, count: number): readonly SearchState[] {
   const { n, value, voters, stragglers } = proposal;
   if (position.chosen.includes(value) || (search.phasesLeft -= 1) < 0) return [];
   const willing = search.generals.filter((general) => {
@@ -197,7 +202,7 @@ function vote(search: Search, position: Position, proposal: Proposal, count: num
   });
 }
 
-function askings(search: Search, position: Position, rounds: readonly Round[]): readonly Position[] {
+function askings(search: Search, position: SearchState, rounds: readonly Round[]): readonly SearchState[] {
   const majorities = groupsOf(search, position, search.generals, search.quorum);
   return rounds.flatMap((round) => majorities.flatMap((majority) => ask(search, position, round, majority)));
 }
@@ -205,7 +210,7 @@ function askings(search: Search, position: Position, rounds: readonly Round[]): 
 /** The groups of this size. Generals with the same past are interchangeable, so a group has only the first few of each kind. */
 function groupsOf(
   search: Search,
-  position: Position,
+  position: SearchState,
   generals: readonly Acceptor[],
   size: number,
 ): readonly (readonly Acceptor[])[] {
@@ -232,13 +237,13 @@ function groupsOf(
 }
 
 /** What may have to happen before the first choice: a proposal that is then delayed, or a single vote. */
-function preludes(search: Search, start: Position): readonly Position[] {
+function preludes(search: Search, start: SearchState): readonly SearchState[] {
   const begun = start.rounds.filter(({ promises }) => promises.length > 0);
   return [...askings(search, start, begun), ...start.proposals.flatMap((one) => vote(search, start, one, 1))];
 }
 
 /** Gets one more value chosen, until there are two. It returns the first plan that it finds, if any. */
-function splits(search: Search, position: Position): readonly Position[] {
+function splits(search: Search, position: SearchState): readonly SearchState[] {
   if (position.chosen.length > 1) return [position];
   if (search.phasesLeft <= 0) return [];
   for (const asked of [position, ...askings(search, position, position.rounds)]) {
@@ -252,7 +257,7 @@ function splits(search: Search, position: Position): readonly Position[] {
   return [];
 }
 
-export function actsOf(start: Position, steps: readonly Phase[]): readonly ProtocolAct[] {
+export function actsOf(start: SearchState, steps: readonly Phase[]): readonly ProtocolAct[] {
   const acts: ProtocolAct[] = [];
   const notebooks = { ...start.notebooks };
   const nextId = (): string => `near-miss-${acts.length}`;

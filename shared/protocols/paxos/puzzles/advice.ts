@@ -11,7 +11,7 @@ import {
   votesNeeded,
   type ChosenProposal,
   type Move,
-  type Position,
+  type PaxosPosition,
   type Report,
   type Setup,
 } from './position.ts';
@@ -27,7 +27,7 @@ export type PuzzleHint =
   | { readonly kind: 'power' | 'move'; readonly move: Move };
 
 /** Hints that give away more and more of a solution, which must have at least one move. */
-export function hintsFor(challenge: Challenge, from: Position, solution: readonly Move[]): readonly PuzzleHint[] {
+export function hintsFor(challenge: Challenge, from: PaxosPosition, solution: readonly Move[]): readonly PuzzleHint[] {
   const positions = positionsOf(challenge, solution, from).slice(1);
   const end = positions.at(-1) ?? from;
   const moves = solution.length;
@@ -63,11 +63,11 @@ export type OfficerObstacle = { readonly officer: number } & (
     }
 );
 
-export function obstaclesIn(setup: Setup, position: Position): readonly OfficerObstacle[] {
+export function obstaclesIn(setup: Setup, position: PaxosPosition): readonly OfficerObstacle[] {
   return armiesOf(setup.cast.officers).flatMap((officer) => obstacleOf(setup, position, officer) ?? []);
 }
 
-function obstacleOf(setup: Setup, before: Position, officer: number): OfficerObstacle | null {
+function obstacleOf(setup: Setup, before: PaxosPosition, officer: number): OfficerObstacle | null {
   const position = officerIn(before, officer).n > 0 ? before : startRound(setup, before, officer);
   const { n, wish, value, heard, held, acceptedBy } = officerIn(position, officer);
   const adopted = heard.some(({ accepted }) => accepted?.value === value) && value !== wish;
@@ -89,7 +89,7 @@ function obstacleOf(setup: Setup, before: Position, officer: number): OfficerObs
 }
 
 /** The times that an officer would propose if its remaining prepares arrived now, in any order. */
-function proposalsAfter(setup: Setup, position: Position, officer: number): readonly string[] {
+function proposalsAfter(setup: Setup, position: PaxosPosition, officer: number): readonly string[] {
   const { value, held } = officerIn(position, officer);
   if (value !== null) return [value];
   return held.flatMap((general) =>
@@ -98,7 +98,7 @@ function proposalsAfter(setup: Setup, position: Position, officer: number): read
 }
 
 /** The votes of a majority that holds one time under different numbers, if nothing is chosen. Otherwise null. */
-export function unmatchedVotes({ generals, chosen }: Position): readonly [Pair, ...Pair[]] | null {
+export function unmatchedVotes({ generals, chosen }: PaxosPosition): readonly [Pair, ...Pair[]] | null {
   if (chosen.length > 0) return null;
   const votes = generals.flatMap(({ accepted }) => accepted ?? []);
   for (const { value } of votes) {
@@ -110,13 +110,16 @@ export function unmatchedVotes({ generals, chosen }: Position): readonly [Pair, 
 }
 
 /** The unmatched votes that could be mistaken for a chosen time. Idle officers see them as they first were. */
-export function misleadingVotes({ cast }: Setup, positions: readonly Position[]): readonly Pair[] {
+export function misleadingVotes({ cast }: Setup, positions: readonly PaxosPosition[]): readonly Pair[] {
   const seen = cast.only === undefined ? positions.slice(-1) : positions;
   return seen.map(unmatchedVotes).find((votes) => votes !== null) ?? [];
 }
 
 /** The officer who takes such votes for a chosen time, having proposed the last of them, and that time. */
-export function misledOfficer(setup: Setup, positions: readonly Position[]): { officer: number; value: string } | null {
+export function misledOfficer(
+  setup: Setup,
+  positions: readonly PaxosPosition[],
+): { officer: number; value: string } | null {
   const [trusted] = misleadingVotes(setup, positions).toSorted((a, b) => b.n - a.n);
   if (trusted === undefined || setup.plan.mixesNumbers === false) return null;
   const officer = (positions.at(-1)?.officers.findIndex(({ n }) => n === trusted.n) ?? -1) + 1;
@@ -136,7 +139,7 @@ export interface StaleAccept {
 }
 
 /** The first stale acceptance in a game. Every win against a plan that asks a majority but makes no promises has one. */
-export function staleAcceptIn(positions: readonly Position[]): StaleAccept | null {
+export function staleAcceptIn(positions: readonly PaxosPosition[]): StaleAccept | null {
   for (const [at, position] of positions.entries()) {
     const { move, reply } = position.last ?? {};
     if (move?.kind !== 'deliver' || reply?.kind !== 'accepted') continue;

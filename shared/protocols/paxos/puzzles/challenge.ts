@@ -1,6 +1,6 @@
 import { armiesOf } from '#shared/engine/game/seats.ts';
 import { higherNumber, play, positionsOf, startRound } from './moves.ts';
-import { generalIn, officerIn, opening, timesChosen, type Move, type Position, type Setup } from './position.ts';
+import { generalIn, officerIn, opening, timesChosen, type Move, type PaxosPosition, type Setup } from './position.ts';
 
 export type RedArmyGoal =
   /** Two different times are chosen. */
@@ -20,11 +20,11 @@ export interface Challenge extends Setup {
   readonly prologue?: readonly Move[];
 }
 
-export function startPosition(challenge: Challenge): Position {
+export function startPosition(challenge: Challenge): PaxosPosition {
   return positionsOf(challenge, challenge.prologue ?? []).at(-1) ?? opening(challenge);
 }
 
-export function isWon(challenge: Challenge, position: Position): boolean {
+export function isWon(challenge: Challenge, position: PaxosPosition): boolean {
   const { goal } = challenge;
   switch (goal.kind) {
     case 'split':
@@ -45,13 +45,13 @@ export function isWon(challenge: Challenge, position: Position): boolean {
  * enough, because officers only get in each other's way. It either finishes its round or, after a time-out, starts a
  * higher one.
  */
-export function wayToAgree(setup: Setup, position: Position): readonly Position[] | null {
+export function wayToAgree(setup: Setup, position: PaxosPosition): readonly PaxosPosition[] | null {
   if (position.chosen.length > 0) return [];
   const active = armiesOf(setup.cast.officers).filter((officer) => !officerIn(position, officer).isCut);
   // An officer who hasn't started may need two new rounds, because its first number is low.
   for (const newRounds of [0, 1, 2]) {
     for (const officer of active) {
-      let way: readonly Position[] = [];
+      let way: readonly PaxosPosition[] = [];
       for (let round = 0; round < newRounds; round += 1) way = [...way, begin(setup, way.at(-1) ?? position, officer)];
       way = [...way, ...runAlone(setup, way.at(-1) ?? position, officer)];
       if ((way.at(-1) ?? position).chosen.length > 0) return way;
@@ -61,7 +61,7 @@ export function wayToAgree(setup: Setup, position: Position): readonly Position[
 }
 
 /** For each general that could be down, the positions of a round in which officer 1 has the highest number yet. */
-export function freshRounds(setup: Setup, position: Position, down: 0 | 1): readonly (readonly Position[])[] {
+export function freshRounds(setup: Setup, position: PaxosPosition, down: 0 | 1): readonly (readonly PaxosPosition[])[] {
   const cuts = armiesOf(setup.cast.generals).map((general) => [play(setup, position, { kind: 'cut', general })]);
   const n = position.officers.some((one) => one.n > 0) ? higherNumber(setup, position, 1) : 1;
   return (down === 0 ? [[]] : cuts.toReversed()).map((cut) => {
@@ -70,17 +70,17 @@ export function freshRounds(setup: Setup, position: Position, down: 0 | 1): read
   });
 }
 
-function withoutLetters(position: Position): Position {
+function withoutLetters(position: PaxosPosition): PaxosPosition {
   return { ...position, officers: position.officers.map((one) => ({ ...one, held: [], stragglers: [] })) };
 }
 
-function begin(setup: Setup, position: Position, officer: number, n?: number): Position {
+function begin(setup: Setup, position: PaxosPosition, officer: number, n?: number): PaxosPosition {
   return startRound(setup, { ...position, last: { move: { kind: 'start', officer } } }, officer, n);
 }
 
 /** Each general gets the officer's prepare, and then its accept, until a time is chosen. */
-function runAlone(setup: Setup, from: Position, officer: number): readonly Position[] {
-  const way: Position[] = [];
+function runAlone(setup: Setup, from: PaxosPosition, officer: number): readonly PaxosPosition[] {
+  const way: PaxosPosition[] = [];
   let position = from;
   for (const general of [...armiesOf(setup.cast.generals), ...armiesOf(setup.cast.generals)]) {
     for (const kind of ['late', 'deliver'] as const) {

@@ -3,14 +3,14 @@ import type { Model } from '#shared/learning/puzzles/part.ts';
 import type { Pair } from '../letters.ts';
 import { isWon, type Challenge } from './challenge.ts';
 import { GAME } from './moves.ts';
-import { timesChosen, type Move, type Officer, type Position } from './position.ts';
+import { timesChosen, type Move, type Officer, type PaxosPosition } from './position.ts';
 import { PUZZLES, withRepair, type PuzzleId, type RepairId } from './puzzles.ts';
 import { puzzleRecordOf } from './record.ts';
 import { replayAttack } from './rematch.ts';
 
 export interface Types {
   readonly challenge: Challenge;
-  readonly position: Position;
+  readonly position: PaxosPosition;
   readonly move: Move;
 }
 
@@ -27,17 +27,17 @@ export const puzzles: Model<Types> = {
 };
 
 /** Every goal but a split is lost once a time is chosen. */
-function isHopeless({ goal }: Challenge, { chosen }: Position): boolean {
+function isHopeless({ goal }: Challenge, { chosen }: PaxosPosition): boolean {
   return goal.kind !== 'split' && chosen.length > 0;
 }
 
 /** Unless it leads to a retry, a refusal only uses up a letter, so holding that letter back is at least as good. */
-function isWasted({ plan, goal }: Challenge, { last }: Position): boolean {
+function isWasted({ plan, goal }: Challenge, { last }: PaxosPosition): boolean {
   return goal.kind !== 'deadlock' && plan.refused === undefined && last?.reply?.kind === 'reject';
 }
 
 /** Positions with the same key have the same future. Generals are interchangeable, unless the plan names one. */
-function keyOf({ plan, goal }: Challenge, position: Position): string {
+function keyOf({ plan, goal }: Challenge, position: PaxosPosition): string {
   const { officers, powers } = position;
   const rank = plan.refused === undefined ? Number : rankIn(position);
   const voteKey = (vote: Pair | null): string => (vote === null ? '-' : `${rank(vote.n)}@${vote.value}`);
@@ -69,7 +69,7 @@ function keyOf({ plan, goal }: Challenge, position: Position): string {
 }
 
 /** Retries raise the numbers without end. Only their order matters, so ranking them leaves finitely many positions. */
-function rankIn({ generals, officers }: Position): (n: number) => number {
+function rankIn({ generals, officers }: PaxosPosition): (n: number) => number {
   const votes = [...generals, ...officers.flatMap(({ heard }) => heard)].map(({ accepted }) => accepted?.n ?? 0);
   const ballots = officers.map(({ n }, index) => (n === 0 ? index + 1 : n));
   const numbers = [...new Set([0, ...votes, ...ballots, ...generals.map(({ promised }) => promised)])];

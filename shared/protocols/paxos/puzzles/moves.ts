@@ -19,7 +19,7 @@ import {
   type General,
   type Move,
   type Officer,
-  type Position,
+  type PaxosPosition,
   type Power,
   type Report,
   type Setup,
@@ -37,7 +37,7 @@ export function moveId({ kind, officer = 0, general = 0 }: Move): string {
 }
 
 /** The moves are listed officer by officer, so the first of several shortest solutions is the easiest to follow. */
-export function legalMoves(setup: Setup, position: Position): readonly Move[] {
+export function legalMoves(setup: Setup, position: PaxosPosition): readonly Move[] {
   const { raid = 0, copy = 0, cut = 0, restart: restarts = 0 } = position.powers;
   const isReachable = (general: number): boolean => !generalIn(position, general).isCut;
   const moves: Move[] = [];
@@ -65,7 +65,7 @@ export function legalMoves(setup: Setup, position: Position): readonly Move[] {
 export const GAME = gameOf({ opening, legalMoves, play, moveId });
 export const { positionsOf, legalMove, movesNamed } = GAME;
 
-function mayStart({ plan, cast }: Setup, position: Position, officer: number): boolean {
+function mayStart({ plan, cast }: Setup, position: PaxosPosition, officer: number): boolean {
   const { n, refused } = officerIn(position, officer);
   if (n === 0) return cast.late !== true || officer === 1 || position.chosen.length > 0;
   if (canTimeOut(position, officer)) return true;
@@ -74,12 +74,12 @@ function mayStart({ plan, cast }: Setup, position: Position, officer: number): b
   return plan.refused !== undefined;
 }
 
-export function canTimeOut(position: Position, officer: number): boolean {
+export function canTimeOut(position: PaxosPosition, officer: number): boolean {
   return (position.powers.timeout ?? 0) > 0 && officerIn(position, officer).n > 0;
 }
 
-export function play(setup: Setup, before: Position, move: Move): Position {
-  const position: Position = { ...before, last: { move } };
+export function play(setup: Setup, before: PaxosPosition, move: Move): PaxosPosition {
+  const position: PaxosPosition = { ...before, last: { move } };
   switch (move.kind) {
     case 'start':
       if (canTimeOut(position, move.officer)) return startAgain(setup, used(position, 'timeout'), move.officer);
@@ -105,29 +105,29 @@ export function play(setup: Setup, before: Position, move: Move): Position {
 }
 
 /** An officer's first number is its army's. */
-export function nextOfficerNumber(setup: Setup, position: Position, officer: number): number {
+export function nextOfficerNumber(setup: Setup, position: PaxosPosition, officer: number): number {
   if (officerIn(position, officer).n > 0) return higherNumber(setup, position, officer);
   return setup.plan.numbers === 'shared' ? 1 : officer;
 }
 
-export function higherNumber({ plan, cast }: Setup, position: Position, officer: number): number {
+export function higherNumber({ plan, cast }: Setup, position: PaxosPosition, officer: number): number {
   const above = Math.max(cast.officers, ...position.officers.map(({ n }) => n)) + (plan.refused === 'leap' ? LEAP : 0);
   return officer + Math.ceil((above + 1 - officer) / cast.officers) * cast.officers;
 }
 
 export function startRound(
   setup: Setup,
-  position: Position,
+  position: PaxosPosition,
   officer: number,
   n = nextOfficerNumber(setup, position, officer),
-): Position {
+): PaxosPosition {
   const { wish } = officerIn(position, officer);
   const started = withOfficer(position, officer, { ...IDLE_OFFICER, wish, n, held: armiesOf(setup.cast.generals) });
   return hasPhaseOne(setup.plan) ? started : propose(setup, started, officer, undefined);
 }
 
 /** Starts a round in which the promises of the officer's last round can arrive once more. */
-function startAgain(setup: Setup, position: Position, officer: number, number?: number): Position {
+function startAgain(setup: Setup, position: PaxosPosition, officer: number, number?: number): PaxosPosition {
   const { n, heard } = officerIn(position, officer);
   const stragglers = armiesOf(setup.cast.generals)
     .flatMap((army) => heard.find(({ general }) => general === army) ?? [])
@@ -136,14 +136,19 @@ function startAgain(setup: Setup, position: Position, officer: number, number?: 
 }
 
 /** A raided officer starts again with a new wish. If it has forgotten its number, it takes its first one. */
-function restart(setup: Setup, position: Position, officer: number): Position {
+function restart(setup: Setup, position: PaxosPosition, officer: number): PaxosPosition {
   const { n, value, acceptedBy: by } = officerIn(position, officer);
   const raided = withOfficer(position, officer, { wish: WISH_AFTER_RAID });
   const started = startAgain(setup, raided, officer, setup.plan.numbers === 'forgotten' ? officer : undefined);
   return withOfficer(started, officer, { forgotten: value === null ? null : { n, value, by } });
 }
 
-function propose({ plan, cast }: Setup, position: Position, officer: number, adopted: Report | undefined): Position {
+function propose(
+  { plan, cast }: Setup,
+  position: PaxosPosition,
+  officer: number,
+  adopted: Report | undefined,
+): PaxosPosition {
   const { n, wish, held } = officerIn(position, officer);
   const value = adopted?.accepted?.value ?? wish;
   const unasked = hasPhaseOne(plan) && heedsLatePrepares(plan) ? held : [];
@@ -176,7 +181,7 @@ export function generalRefuses(plan: Plan, general: General, n: number, value: s
   }
 }
 
-function deliver(setup: Setup, before: Position, officer: number, general: number): Position {
+function deliver(setup: Setup, before: PaxosPosition, officer: number, general: number): PaxosPosition {
   const { plan } = setup;
   const { n, value, held } = officerIn(before, officer);
   const memory = generalIn(before, general);
@@ -188,7 +193,7 @@ function deliver(setup: Setup, before: Position, officer: number, general: numbe
   return hear(setup, promise(plan, position, general, n), officer, { general, accepted: reportOf(plan, memory) });
 }
 
-function straggle(setup: Setup, before: Position, officer: number, general: number): Position {
+function straggle(setup: Setup, before: PaxosPosition, officer: number, general: number): PaxosPosition {
   const { stragglers } = officerIn(before, officer);
   const letter = stragglers.find((one) => one.general === general);
   if (letter === undefined) return before;
@@ -206,7 +211,7 @@ function straggle(setup: Setup, before: Position, officer: number, general: numb
   return noted(arrived, { reply: { kind: 'reject', promised: memory.promised } });
 }
 
-function promise(plan: Plan, position: Position, general: number, n: number): Position {
+function promise(plan: Plan, position: PaxosPosition, general: number, n: number): PaxosPosition {
   const reply = { kind: 'promise', accepted: reportOf(plan, generalIn(position, general)) } as const;
   return noted(plan.promise === 'none' ? position : withGeneral(position, general, { promised: n }), { reply });
 }
@@ -216,7 +221,7 @@ function reportOf({ report }: Plan, { promised, accepted }: General): Pair | nul
   return report === 'promised' ? { n: promised, value: accepted.value } : accepted;
 }
 
-function refuse(position: Position, officer: number, promised: number): Position {
+function refuse(position: PaxosPosition, officer: number, promised: number): PaxosPosition {
   const { value, refused } = officerIn(position, officer);
   const spoiled = position.spoiled + (value !== null && refused !== 'accept' ? 1 : 0);
   return withOfficer(noted({ ...position, spoiled }, { reply: { kind: 'reject', promised } }), officer, {
@@ -224,7 +229,7 @@ function refuse(position: Position, officer: number, promised: number): Position
   });
 }
 
-function accept(setup: Setup, before: Position, officer: number, general: number, pair: Pair): Position {
+function accept(setup: Setup, before: PaxosPosition, officer: number, general: number, pair: Pair): PaxosPosition {
   const { plan } = setup;
   const memory = generalIn(before, general);
   const voted = withGeneral(noted(before, { reply: { kind: 'accepted' } }), general, {
@@ -244,7 +249,7 @@ function accept(setup: Setup, before: Position, officer: number, general: number
   return noted({ ...position, chosen: [...position.chosen, chose] }, { chose });
 }
 
-function hear(setup: Setup, before: Position, officer: number, report: Report): Position {
+function hear(setup: Setup, before: PaxosPosition, officer: number, report: Report): PaxosPosition {
   const { plan } = setup;
   const earlier = officerIn(before, officer).heard;
   const isRepeat = plan.count !== 'letters' && earlier.some(({ general }) => general === report.general);
@@ -256,7 +261,7 @@ function hear(setup: Setup, before: Position, officer: number, report: Report): 
     : propose(setup, position, officer, pick(plan, position, officer));
 }
 
-function pick(plan: Plan, position: Position, officer: number): Report | undefined {
+function pick(plan: Plan, position: PaxosPosition, officer: number): Report | undefined {
   const { heard } = officerIn(position, officer);
   const reports = heard.filter(({ accepted }) => accepted !== null);
   const backing = (report: Report): number =>
@@ -281,24 +286,24 @@ function pick(plan: Plan, position: Position, officer: number): Report | undefin
   }
 }
 
-export function withOfficer(position: Position, officer: number, change: Partial<Officer>): Position {
+export function withOfficer(position: PaxosPosition, officer: number, change: Partial<Officer>): PaxosPosition {
   return {
     ...position,
     officers: position.officers.map((one, i) => (i === officer - 1 ? { ...one, ...change } : one)),
   };
 }
 
-export function withGeneral(position: Position, general: number, change: Partial<General>): Position {
+export function withGeneral(position: PaxosPosition, general: number, change: Partial<General>): PaxosPosition {
   return {
     ...position,
     generals: position.generals.map((one, i) => (i === general - 1 ? { ...one, ...change } : one)),
   };
 }
 
-function used(position: Position, power: Power): Position {
+function used(position: PaxosPosition, power: Power): PaxosPosition {
   return { ...position, powers: { ...position.powers, [power]: (position.powers[power] ?? 0) - 1 } };
 }
 
-function noted(position: Position, outcome: Omit<MoveResult, 'move'>): Position {
+function noted(position: PaxosPosition, outcome: Omit<MoveResult, 'move'>): PaxosPosition {
   return { ...position, last: position.last && { ...position.last, ...outcome } };
 }

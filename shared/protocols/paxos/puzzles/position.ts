@@ -87,7 +87,7 @@ export interface ChosenProposal extends Pair {
   readonly by: readonly number[];
 }
 
-export interface Position {
+export interface PaxosPosition {
   readonly generals: readonly General[];
   readonly officers: readonly Officer[];
   readonly chosen: readonly ChosenProposal[];
@@ -112,7 +112,7 @@ export const IDLE_OFFICER: Officer = {
 };
 const FRESH: General = { ...EMPTY_NOTEBOOK, hasSwitched: false, isCut: false };
 
-export function opening({ cast }: Setup): Position {
+export function opening({ cast }: Setup): PaxosPosition {
   return {
     generals: armiesOf(cast.generals).map(() => FRESH),
     officers: armiesOf(cast.officers).map((officer) => ({ ...IDLE_OFFICER, wish: initialWish(officer) })),
@@ -123,11 +123,11 @@ export function opening({ cast }: Setup): Position {
   };
 }
 
-export function officerIn({ officers }: Position, officer: number): Officer {
+export function officerIn({ officers }: PaxosPosition, officer: number): Officer {
   return officers[officer - 1] ?? IDLE_OFFICER;
 }
 
-export function generalIn({ generals }: Position, general: number): General {
+export function generalIn({ generals }: PaxosPosition, general: number): General {
   return generals[general - 1] ?? FRESH;
 }
 
@@ -136,7 +136,7 @@ export function initialWish(officer: number): string {
   return `0${5 + officer}:00`;
 }
 
-export function timesChosen({ chosen }: Position): readonly string[] {
+export function timesChosen({ chosen }: PaxosPosition): readonly string[] {
   return [...new Set(chosen.map(({ value }) => value))];
 }
 

@@ -6,7 +6,7 @@ import type { ProtocolAct } from '../events.ts';
 import type { Request } from '../letters.ts';
 import { acceptorOf, armiesOf, proposerOf } from '#shared/engine/game/seats.ts';
 import { misledOfficer } from './advice.ts';
-import { generalIn, officerIn, storedOf, timesChosen, type Position, type Setup } from './position.ts';
+import { generalIn, officerIn, storedOf, timesChosen, type PaxosPosition, type Setup } from './position.ts';
 
 const MS_PER_EVENT = 500;
 
@@ -22,7 +22,7 @@ function recordable(draft: ReplyDraft): ReplyDraft {
  * officer. An army whose general is cut off doesn't attack. An officer who mistook unmatched votes for a chosen time is
  * never corrected, and attacks alone.
  */
-function lastOrders(setup: Setup, positions: readonly Position[], nextId: () => string): readonly ProtocolAct[] {
+function lastOrders(setup: Setup, positions: readonly PaxosPosition[], nextId: () => string): readonly ProtocolAct[] {
   const { cast } = setup;
   const end = positions.at(-1);
   if (end === undefined) return [];
@@ -58,7 +58,7 @@ function lastOrders(setup: Setup, positions: readonly Position[], nextId: () => 
     });
 }
 
-export function puzzleRecordOf(setup: Setup, positions: readonly Position[], id: string): SessionRecord {
+export function puzzleRecordOf(setup: Setup, positions: readonly PaxosPosition[], id: string): SessionRecord {
   const acts: (ProtocolAct | Unstamped<Crashed | Recovered>)[] = [];
   /** For each road: the letter that waits there, a late prepare, and the id of the last promise that was counted. */
   const held = new Map<string, Request>();
@@ -68,7 +68,7 @@ export function puzzleRecordOf(setup: Setup, positions: readonly Position[], id:
   let letters = 0;
   const nextId = (): string => `L${(letters += 1)}`;
 
-  function send(position: Position, officer: number): void {
+  function send(position: PaxosPosition, officer: number): void {
     const { n, value, held: generals, stragglers } = officerIn(position, officer);
     for (const general of generals) {
       const road = roadOf(officer, general);

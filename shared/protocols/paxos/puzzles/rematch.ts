@@ -2,13 +2,13 @@ import { armiesOf } from '#shared/engine/game/seats.ts';
 import type { Rematch } from '#shared/learning/puzzles/part.ts';
 import { isWon, wayToAgree, type Challenge } from './challenge.ts';
 import { legalMove, moveId, play, positionsOf } from './moves.ts';
-import { generalIn, officerIn, opening, type Move, type Position, type Setup } from './position.ts';
+import { generalIn, officerIn, opening, type Move, type PaxosPosition, type Setup } from './position.ts';
 
 /**
  * Replays an attack against the repaired plan, leaving out moves that have become impossible. If an officer needs more
  * replies than before to propose, its extra prepares are delivered, first to the generals who have something to report.
  */
-export function replayAttack(original: Challenge, attack: readonly Move[], repaired: Setup): Rematch<Position> {
+export function replayAttack(original: Challenge, attack: readonly Move[], repaired: Setup): Rematch<PaxosPosition> {
   // An attack begins with its prologue, in which every officer may act.
   const unrestricted = { ...repaired, cast: { ...repaired.cast, only: undefined } };
   let position = opening(repaired);
@@ -45,7 +45,7 @@ export function replayAttack(original: Challenge, attack: readonly Move[], repai
 }
 
 /** Whether the last move has turned out differently: a proposal isn't made, gets the other answer, or carries another time. */
-function differs(before: Position, { last }: Position): boolean {
+function differs(before: PaxosPosition, { last }: PaxosPosition): boolean {
   if (last?.move.kind === 'late' && before.last?.proposed !== undefined) return last.proposed === undefined;
   if (last?.proposed !== undefined) {
     const { value } = officerIn(before, last.move.officer ?? 0);

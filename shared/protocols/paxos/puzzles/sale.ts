@@ -14,7 +14,7 @@ import {
   repliesNeeded,
   storedOf,
   votesNeeded,
-  type Position,
+  type PaxosPosition,
   type Setup,
 } from './position.ts';
 
@@ -35,22 +35,22 @@ export const saleUnder = (plan: Plan): Setup => ({
 export const customerOf = (value: string): number => SERVERS.find((server) => initialWish(server) === value) ?? 0;
 
 /** The buyer that this server has learned of, and tells its customer about. Null until a majority has accepted its proposal. */
-export function buyerKnownTo(setup: Setup, position: Position, server: number): number | null {
+export function buyerKnownTo(setup: Setup, position: PaxosPosition, server: number): number | null {
   const { value, acceptedBy } = officerIn(position, server);
   return value !== null && acceptedBy.length >= votesNeeded(setup) ? customerOf(value) : null;
 }
 
-export const isDown = (position: Position, replica: number): boolean => generalIn(position, replica).isCut;
+export const isDown = (position: PaxosPosition, replica: number): boolean => generalIn(position, replica).isCut;
 
 /** A server tries again once it has been refused, or once too few of its messages can still arrive. */
-function mayRetry(setup: Setup, position: Position, server: number): boolean {
+function mayRetry(setup: Setup, position: PaxosPosition, server: number): boolean {
   const { value, heard, acceptedBy, held, refused } = officerIn(position, server);
   if (buyerKnownTo(setup, position, server) !== null) return false;
   const missing = value === null ? repliesNeeded(setup) - heard.length : votesNeeded(setup) - acceptedBy.length;
   return refused !== null || held.filter((replica) => !isDown(position, replica)).length < missing;
 }
 
-function legalMoves(setup: Setup, position: Position): readonly SaleMove[] {
+function legalMoves(setup: Setup, position: PaxosPosition): readonly SaleMove[] {
   const moves: SaleMove[] = [];
   for (const server of SERVERS) {
     for (const replica of officerIn(position, server).held) {
@@ -64,7 +64,7 @@ function legalMoves(setup: Setup, position: Position): readonly SaleMove[] {
   return moves;
 }
 
-function playMove(setup: Setup, before: Position, move: SaleMove): Position {
+function playMove(setup: Setup, before: PaxosPosition, move: SaleMove): PaxosPosition {
   const position = { ...before, last: null };
   switch (move.kind) {
     case 'deliver':
@@ -90,7 +90,7 @@ function playMove(setup: Setup, before: Position, move: SaleMove): Position {
 const INITIALS = { deliver: 'd', lose: 'l', retry: 's', fail: 'c', crash: 'c', restart: 'r' } as const;
 
 /** Both servers have sent their first prepares when the game opens. */
-export const SALE = gameOf<Setup, Position, SaleMove>({
+export const SALE = gameOf<Setup, PaxosPosition, SaleMove>({
   opening: (setup) => SERVERS.reduce((position, server) => startRound(setup, position, server), opening(setup)),
   legalMoves,
   play: playMove,
@@ -98,13 +98,14 @@ export const SALE = gameOf<Setup, Position, SaleMove>({
 });
 
 /** Whether both customers have been told who has the seat. */
-export const isSettled = (setup: Setup, position: Position): boolean =>
+export const isSettled = (setup: Setup, position: PaxosPosition): boolean =>
   SERVERS.every((server) => buyerKnownTo(setup, position, server) !== null);
 
 /** How many rounds must have a proposal refused, with the seat unsold, for the sale to count as stalled. */
 export const STALL_ROUNDS = 2;
 
-export const isStalled = ({ chosen, spoiled }: Position): boolean => chosen.length === 0 && spoiled >= STALL_ROUNDS;
+export const isStalled = ({ chosen, spoiled }: PaxosPosition): boolean =>
+  chosen.length === 0 && spoiled >= STALL_ROUNDS;
 
 /** The attempt to stall the sale begins once the first server is proposing. */
 export const STALL_HEAD_START = ['d11', 'd12'];

@@ -4,7 +4,7 @@ import { armyOf, quorumOf } from '#shared/engine/game/seats.ts';
 import { bitCount } from '../tally.ts';
 import { isSearchable, timesLeft } from './knowledge.ts';
 import { armyBit, partialGameOf } from './possible-games.ts';
-import type { Position } from './question.ts';
+import type { PaxosSeatPosition } from './question.ts';
 
 export interface Deduction {
   /** Whether a time has been chosen. Null if the player cannot tell. */
@@ -15,7 +15,7 @@ export interface Deduction {
   readonly value: string | null;
 }
 
-export function deduce(position: Position, header: Pick<PlayerHeader, 'letters' | 'alone'>): Deduction {
+export function deduce(position: PaxosSeatPosition, header: Pick<PlayerHeader, 'letters' | 'alone'>): Deduction {
   if (header.letters === 'announcements') return { chosen: false, open: true, value: null };
   const left = timesLeft(position);
   const value = left?.values.length === 1 ? (left.values[0] ?? null) : null;
@@ -35,7 +35,7 @@ export function deduce(position: Position, header: Pick<PlayerHeader, 'letters' 
  * For each number under which a time may have been proposed, the generals that may have accepted it, as a bit mask.
  * `alone`: no other officer proposes anything.
  */
-function possibleVoters(position: Position, alone: boolean): readonly number[] {
+function possibleVoters(position: PaxosSeatPosition, alone: boolean): readonly number[] {
   const { armies, seat, letters, votes } = position;
   const quorum = quorumOf(armies);
   if (!isSearchable(position)) {

@@ -9,7 +9,7 @@ import type { Pair } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import type { Concept, Misconception } from './concepts.ts';
 import type { Conclusion } from './knowledge.ts';
-import type { Choice, Position, Prompt, Question, Reason, WitnessPair } from './question.ts';
+import type { Choice, PaxosSeatPosition, Prompt, Question, Reason, WitnessPair } from './question.ts';
 import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
 import type { Dice } from '#shared/engine/game/dice.ts';
 
@@ -17,7 +17,7 @@ export type Candidate = AnyCandidate<Choice, Misconception>;
 
 export interface Draft {
   readonly prompt: Prompt;
-  readonly position: Position;
+  readonly position: PaxosSeatPosition;
   /** In order of preference. Of several that say the same, the first is used. */
   readonly candidates: readonly Candidate[];
   readonly reason: Reason;
@@ -28,7 +28,7 @@ export type DraftGenerator = (dice: Dice, version: number) => Draft;
 
 export function yesNoDraft(
   prompt: Prompt,
-  position: Position,
+  position: PaxosSeatPosition,
   { verdict: key, reason, witnesses }: Conclusion,
   misconceptions: Readonly<Record<YesNoUnknown, Misconception>>,
 ): Draft {

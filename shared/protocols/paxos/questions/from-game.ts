@@ -17,7 +17,7 @@ import { acceptDraft, prepareDraft, raisePromiseDraft, reportDraft } from './gen
 import { isChosenDraft } from './knowledge-forms.ts';
 import { positionFromLetters, votesSeen } from './knowledge.ts';
 import { countCandidates } from './officer-forms.ts';
-import type { Choice, Position, Question, Reason } from './question.ts';
+import type { Choice, PaxosSeatPosition, Question, Reason } from './question.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 
 /** The fields of a player's command that identify the decision to ask about. */
@@ -75,7 +75,7 @@ function lettersOf({ messages }: Referee, events: readonly GameEvent[], seat: Se
 
 function draftOf(
   referee: Referee,
-  position: Position,
+  position: PaxosSeatPosition,
   turn: QuestionedTurn,
   wishes: GameHeader['wishes'],
   version: number,
@@ -104,7 +104,7 @@ function draftOf(
 
 function onRequest(
   referee: Referee,
-  history: Position,
+  history: PaxosSeatPosition,
   request: Request,
   rule: RuleId | null,
   version: number,
@@ -127,7 +127,13 @@ function onRequest(
 }
 
 /** Shows the exchanges since the general's last vote instead of the notebook, if there are few enough. */
-function onReport(referee: Referee, history: Position, position: Position, request: Request, vote: Pair): Draft {
+function onReport(
+  referee: Referee,
+  history: PaxosSeatPosition,
+  position: PaxosSeatPosition,
+  request: Request,
+  vote: Pair,
+): Draft {
   const exchanges = history.letters.flatMap((reply) => {
     const answered = 're' in reply ? letterOf(referee.messages, reply.re) : null;
     return answered === null ? [] : [answered, reply];
@@ -144,7 +150,7 @@ function onReport(referee: Referee, history: Position, position: Position, reque
   ]);
 }
 
-function onPromises(referee: Referee, position: Position, seat: Proposer, n: number): Drafted {
+function onPromises(referee: Referee, position: PaxosSeatPosition, seat: Proposer, n: number): Drafted {
   const { quorum, settings } = referee;
   const generals = [...(officerIn(referee, seat).proposer.promises.get(n)?.keys() ?? [])].sort((a, b) => a - b);
   const promises = position.letters.filter(({ kind }) => kind === 'promise');
@@ -168,7 +174,13 @@ function onPromises(referee: Referee, position: Position, seat: Proposer, n: num
   return [stale.length > 0 || current.length > generals.length ? 'unreliable' : 'majorities', draft];
 }
 
-function onValue(referee: Referee, position: Position, seat: Proposer, { n, value }: Pair, wish: string): Drafted {
+function onValue(
+  referee: Referee,
+  position: PaxosSeatPosition,
+  seat: Proposer,
+  { n, value }: Pair,
+  wish: string,
+): Drafted {
   const { proposer } = officerIn(referee, seat);
   const promises = [...(proposer.promises.get(n)?.values() ?? [])];
   const reports = promises.filter((report) => report !== null);
@@ -208,7 +220,7 @@ function onValue(referee: Referee, position: Position, seat: Proposer, { n, valu
   return ['choosing', draft];
 }
 
-function onVotes({ quorum, settings }: Referee, position: Position, { n, value }: Pair): Drafted {
+function onVotes({ quorum, settings }: Referee, position: PaxosSeatPosition, { n, value }: Pair): Drafted {
   const pair = { n, value };
   const forValue = votesSeen(position).filter((seen) => seen.pair.value === value);
   const generals = forValue.find((seen) => seen.pair.n === n)?.generals ?? [];

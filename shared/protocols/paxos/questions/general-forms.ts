@@ -7,7 +7,7 @@ import { acceptorOf } from '#shared/engine/game/seats.ts';
 import type { Misconception } from './concepts.ts';
 import { judged } from '#shared/learning/questions/candidates.ts';
 import { withoutOption, type Candidate, type Draft } from './draft.ts';
-import type { Position } from './question.ts';
+import type { PaxosSeatPosition } from './question.ts';
 import { QuestionGame } from './question-game.ts';
 import type { Dice } from '#shared/engine/game/dice.ts';
 
@@ -60,7 +60,7 @@ export function answerPrepareForm(dice: Dice, version: number): Draft {
   return prepareDraft(setup.referee, setup.notebookPosition(request), request);
 }
 
-export function prepareDraft(referee: Referee, position: Position, request: Request): Draft {
+export function prepareDraft(referee: Referee, position: PaxosSeatPosition, request: Request): Draft {
   const { promised, accepted } = generalIn(referee, request.to).acceptor;
   const { n } = request;
   const promise = { kind: 'promise', accepted } as const;
@@ -118,7 +118,7 @@ export function answerAccept(dice: Dice, version: number): Draft {
   return acceptDraft(setup.referee, setup.notebookPosition(request), { ...request, kind: 'accept', value });
 }
 
-export function acceptDraft(referee: Referee, position: Position, request: AcceptLetter): Draft {
+export function acceptDraft(referee: Referee, position: PaxosSeatPosition, request: AcceptLetter): Draft {
   const { promised, accepted: before } = generalIn(referee, request.to).acceptor;
   const { n, value } = request;
   const isChange = before !== null && before.value !== value;
@@ -158,7 +158,7 @@ export function notebookAfterForm(dice: Dice, version: number): Draft {
 }
 
 /** For an accept whose number is higher than the promised one. */
-export function raisePromiseDraft(referee: Referee, position: Position, request: AcceptLetter): Draft {
+export function raisePromiseDraft(referee: Referee, position: PaxosSeatPosition, request: AcceptLetter): Draft {
   const { promised, accepted: before } = generalIn(referee, request.to).acceptor;
   const { n, value } = request;
   return {
@@ -219,7 +219,7 @@ export function reportForm(dice: Dice, version: number): Draft {
 /** For a prepare that the general may grant. `mistaken`: reports to offer besides the right one and an empty one. */
 export function reportDraft(
   referee: Referee,
-  position: Position,
+  position: PaxosSeatPosition,
   request: Request,
   mistaken: readonly (readonly [Pair | null, Misconception])[],
 ): Draft {

@@ -33,7 +33,7 @@ import {
   singleReportForm,
   votesNeededForm,
 } from './officer-forms.ts';
-import type { Position, Question, PosedQuestion } from './question.ts';
+import type { PaxosSeatPosition, Question, PosedQuestion } from './question.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { solve } from './solve.ts';
 
@@ -94,7 +94,7 @@ function suits({ concept, position, explanation }: Question, { isIntroductory, o
 }
 
 /** The key is the Two Generals theorem, which holds however many letters have arrived. */
-function twoGenerals(position: Position): Draft {
+function twoGenerals(position: PaxosSeatPosition): Draft {
   return {
     prompt: { form: 'two-generals' },
     position: { ...position, letters: [], notebook: null },

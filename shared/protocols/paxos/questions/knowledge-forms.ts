@@ -2,11 +2,11 @@
 import { agreementHolds } from '../referee.ts';
 import { yesNoDraft, type Draft } from './draft.ts';
 import { deduceHasAccepted, deduceIsChosen, deduceIsOpen } from './knowledge.ts';
-import type { Position, Reason } from './question.ts';
+import type { PaxosSeatPosition, Reason } from './question.ts';
 import { QuestionGame } from './question-game.ts';
 import type { Dice } from '#shared/engine/game/dice.ts';
 
-export function isChosenDraft(position: Position): Draft {
+export function isChosenDraft(position: PaxosSeatPosition): Draft {
   const conclusion = deduceIsChosen(position);
   const { code } = conclusion.reason;
   return yesNoDraft({ form: 'is-chosen' }, position, conclusion, {
@@ -16,7 +16,7 @@ export function isChosenDraft(position: Position): Draft {
   });
 }
 
-export function isOpenDraft(position: Position): Draft {
+export function isOpenDraft(position: PaxosSeatPosition): Draft {
   const conclusion = deduceIsOpen(position);
   const { code } = conclusion.reason;
   const beforeProof = conclusion.verdict === 'no' ? 'open-until-chosen' : 'silence-means-no';

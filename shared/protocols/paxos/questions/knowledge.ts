@@ -19,7 +19,7 @@ import {
   quorumAmong,
   type PartialGame,
 } from './possible-games.ts';
-import { TIMES, type Position, type Reason, type WitnessGame, type WitnessPair } from './question.ts';
+import { TIMES, type PaxosSeatPosition, type Reason, type WitnessGame, type WitnessPair } from './question.ts';
 import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
 
 export interface Conclusion {
@@ -29,7 +29,7 @@ export interface Conclusion {
   readonly witnesses: WitnessPair | null;
 }
 
-export function positionFromView({ header, seat, sent, received, knowledge, notebook }: PlayerView): Position {
+export function positionFromView({ header, seat, sent, received, knowledge, notebook }: PlayerView): PaxosSeatPosition {
   const letters = [
     ...sent.map((letter, i) => ({ letter, order: i + 0.5 })),
     ...[...received.values()].map(({ letter, after }) => ({ letter, order: after })),
@@ -45,7 +45,7 @@ export function positionFromLetters(
   seat: Seat,
   letters: readonly Letter[],
   { evidence }: Knowledge,
-): Position {
+): PaxosSeatPosition {
   const votes = [...evidence].flatMap(([n, values]) =>
     [...values].filter(([, voters]) => (voters & armyBit(armyOf(seat))) !== 0).map(([value]) => ({ n, value })),
   );
@@ -58,7 +58,7 @@ export function positionFromLetters(
   };
 }
 
-export function deduceIsChosen(position: Position): Conclusion {
+export function deduceIsChosen(position: PaxosSeatPosition): Conclusion {
   const proof = proofIn(position);
   if (proof !== null) return certain('yes', proof);
   const { armies, votes } = position;
@@ -75,7 +75,7 @@ export function deduceIsChosen(position: Position): Conclusion {
 }
 
 /** Can a time that none of the letters names be chosen? One that is already chosen counts. */
-export function deduceIsOpen(position: Position): Conclusion {
+export function deduceIsOpen(position: PaxosSeatPosition): Conclusion {
   const values = timesNamed(position);
   if (values.length === 0) return certain('yes', { code: 'no-time-named' });
   const proof = proofIn(position);
@@ -107,7 +107,9 @@ const QUICK_STEPS = 25;
  * The times that can still be chosen, or null if the seat cannot rule out a new one. `chosen`: one of them must have
  * been chosen already. It is a quick form of `deduceIsChosen` and `deduceIsOpen` that builds no witnesses.
  */
-export function timesLeft(position: Position): { readonly values: readonly string[]; readonly chosen: boolean } | null {
+export function timesLeft(
+  position: PaxosSeatPosition,
+): { readonly values: readonly string[]; readonly chosen: boolean } | null {
   const proof = proofIn(position);
   if (proof?.code === 'proven') return { values: [proof.pair.value], chosen: true };
   if (proof?.code === 'announced') return { values: [proof.value], chosen: true };
@@ -131,7 +133,7 @@ export function proposing(outline: PartialGame, value: string): PartialGame {
 }
 
 /** Has this general accepted a proposal that the position contains? */
-export function deduceHasAccepted(position: Position, army: number, pair: Pair): Conclusion {
+export function deduceHasAccepted(position: PaxosSeatPosition, army: number, pair: Pair): Conclusion {
   const outline = partialGameOf(position);
   const { voters = 0, mayVote = 0 } = outline.slots.find(({ n }) => n === pair.n) ?? {};
   const general = armyBit(army);
@@ -154,7 +156,7 @@ export const isGame = (found: ReturnType<typeof findGame>): found is WitnessGame
   found !== null && found !== 'gave-up';
 
 /** Null if no rule-abiding game fits the position, or if it is too large to search. */
-export function fittingOutline(position: Position, maxSteps?: number): PartialGame | null {
+export function fittingOutline(position: PaxosSeatPosition, maxSteps?: number): PartialGame | null {
   if (!isSearchable(position)) return null;
   const outline = partialGameOf(position);
   return outline.consistent && isGame(findGame(outline, false, maxSteps)) ? outline : null;
@@ -163,13 +165,13 @@ export function fittingOutline(position: Position, maxSteps?: number): PartialGa
 /** The cost of one search step grows quickly with the numbers in play. */
 const MAX_NUMBERS = 64;
 
-export function isSearchable(position: Position): boolean {
+export function isSearchable(position: PaxosSeatPosition): boolean {
   return numbersToSearch(position).length <= MAX_NUMBERS;
 }
 
 /** A game in which one of the values is chosen: under a number that the seat knows if possible, or under a new one. */
 export function gameChoosing(
-  { letters }: Position,
+  { letters }: PaxosSeatPosition,
   outline: PartialGame,
   values: readonly string[],
 ): WitnessGame | null {
@@ -199,7 +201,7 @@ export function withLastAccepted(game: WitnessGame): WitnessGame {
 }
 
 /** The votes that the position shows, by proposal: the most votes first, and then the highest number. */
-export function votesSeen(position: Position): readonly { pair: Pair; generals: readonly number[] }[] {
+export function votesSeen(position: PaxosSeatPosition): readonly { pair: Pair; generals: readonly number[] }[] {
   const { armies, seat, letters, votes } = position;
   const tally: AcceptorTally = new Map();
   for (const vote of votes ?? []) addToTally(tally, vote, armyOf(seat), quorumOf(armies));
@@ -215,7 +217,7 @@ export function votesSeen(position: Position): readonly { pair: Pair; generals: 
 }
 
 /** Direct proof that a time is chosen: the votes of a quorum, or somebody else's announcement. */
-function proofIn(position: Position): Reason | null {
+function proofIn(position: PaxosSeatPosition): Reason | null {
   const [best] = votesSeen(position);
   if (best !== undefined && best.generals.length >= quorumOf(position.armies)) return { code: 'proven', ...best };
   for (const letter of position.letters) {
@@ -226,7 +228,7 @@ function proofIn(position: Position): Reason | null {
   return null;
 }
 
-export function timesNamed({ letters, votes }: Position): readonly string[] {
+export function timesNamed({ letters, votes }: PaxosSeatPosition): readonly string[] {
   const named = letters.flatMap((letter) => {
     if (letter.kind === 'promise') return letter.accepted === null ? [] : [letter.accepted.value];
     return 'value' in letter ? [letter.value] : [];

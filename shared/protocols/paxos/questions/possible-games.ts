@@ -10,7 +10,7 @@ import type { Letter, Pair, PromiseLetter } from '../letters.ts';
 import { valuesAllowedBy, allowsValue } from '../safe-values.ts';
 import { armiesOf, armyOf, isAcceptor, quorumOf } from '#shared/engine/game/seats.ts';
 import { bitCount } from '../tally.ts';
-import type { Position, WitnessGame } from './question.ts';
+import type { PaxosSeatPosition, WitnessGame } from './question.ts';
 
 /** What is settled about one number, and what may still be assumed. */
 export interface BallotConstraints {
@@ -41,7 +41,7 @@ export const armiesIn = (mask: number, armies: number): readonly number[] =>
   armiesOf(armies).filter((army) => (mask & armyBit(army)) !== 0);
 
 /** The constraints that a position imposes. `consistent` is false if its letters show a broken rule. */
-export function partialGameOf(position: Position): PartialGame & { readonly consistent: boolean } {
+export function partialGameOf(position: PaxosSeatPosition): PartialGame & { readonly consistent: boolean } {
   const { armies, seat, letters, votes } = position;
   const everyone = (1 << armies) - 1;
   const home = armyBit(armyOf(seat));
@@ -102,7 +102,7 @@ export function partialGameOf(position: Position): PartialGame & { readonly cons
 }
 
 /** The numbers in the position, a few from each gap between them, and one above them all. */
-export function numbersToSearch({ letters, votes }: Position): readonly number[] {
+export function numbersToSearch({ letters, votes }: PaxosSeatPosition): readonly number[] {
   const seen = new Set(votes?.map(({ n }) => n));
   for (const letter of letters) {
     if (letter.kind !== 'announce') seen.add(letter.n);
@@ -123,7 +123,7 @@ function supportsProposal(letter: Letter): letter is PromiseLetter {
   return letter.kind === 'promise' && letter.accepted?.n !== letter.n;
 }
 
-function promisesAllow({ armies, letters }: Position, { n, value }: Pair): boolean {
+function promisesAllow({ armies, letters }: PaxosSeatPosition, { n, value }: Pair): boolean {
   const reports = new Map<number, Pair | null>();
   for (const letter of letters) {
     if (supportsProposal(letter) && letter.n === n) reports.set(armyOf(letter.from), letter.accepted);

@@ -14,7 +14,7 @@ import {
   type Proposer,
   type Seat,
 } from '#shared/engine/game/seats.ts';
-import { TIMES, type Position } from './question.ts';
+import { TIMES, type PaxosSeatPosition } from './question.ts';
 
 export class QuestionGame {
   readonly referee: Referee;
@@ -126,7 +126,7 @@ export class QuestionGame {
     this.exchange(n, value, voters);
   }
 
-  position(): Position {
+  position(): PaxosSeatPosition {
     const { armies, seat } = this;
     const votes = isAcceptor(seat)
       ? [...generalIn(this.referee, seat).acceptor.votes].flatMap(([n, values]) =>
@@ -137,7 +137,7 @@ export class QuestionGame {
   }
 
   /** A general's notebook, and the request that it has to answer, if any. */
-  notebookPosition(request?: Request): Position {
+  notebookPosition(request?: Request): PaxosSeatPosition {
     const { notebook } = generalIn(this.referee, acceptorOf(armyOf(this.seat)));
     return { ...this.position(), letters: request === undefined ? [] : [request], notebook };
   }

@@ -4,12 +4,12 @@ import type { Reply, Request } from '../letters.ts';
 import type { PlayerHeader } from '../play/header.ts';
 import type { PlayerEvent } from '../play/redact.ts';
 import { newView, viewEvent } from '../play/view.ts';
-import type { Position, WitnessGame } from './question.ts';
+import type { PaxosSeatPosition, WitnessGame } from './question.ts';
 import { playerTable } from '../table/seen.ts';
 import type { Cell, Row, Table } from '../table/table.ts';
 
 /** What the seat's letters say, and what follows from them. */
-export function positionTable({ armies, seat, letters, votes, notebook }: Position): Table {
+export function positionTable({ armies, seat, letters, votes, notebook }: PaxosSeatPosition): Table {
   const view = newView({ armies } as PlayerHeader, seat);
   const see = (event: object) => viewEvent(view, { at: 0, ...event } as PlayerEvent);
   for (const letter of letters) {

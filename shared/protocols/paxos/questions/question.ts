@@ -7,7 +7,7 @@ import type { QuestionFront, Solution } from '#shared/learning/questions/part.ts
 import type { Concept, Misconception } from './concepts.ts';
 
 /** What one seat sees. */
-export interface Position {
+export interface PaxosSeatPosition {
   readonly armies: number;
   readonly seat: Seat;
   /** The letters that the seat sent or received. A letter that arrived twice is listed twice. */
@@ -43,7 +43,7 @@ export type Choice =
 /** The id is derived from what the option says, so it does not reveal the key. */
 export type Option = Choice & { readonly id: string };
 
-export type PosedQuestion = QuestionFront<Concept, Prompt, Position, Option>;
+export type PosedQuestion = QuestionFront<Concept, Prompt, PaxosSeatPosition, Option>;
 export type Question = PosedQuestion & Solution<Misconception, Reason, WitnessGame>;
 
 /** Why the key is right. `generals` are army numbers. */

@@ -3,7 +3,7 @@ import { samePair, type Letter, type Pair } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 import { armyOf, quorumOf } from '#shared/engine/game/seats.ts';
 import { deduceHasAccepted, deduceIsChosen, deduceIsOpen, votesSeen } from './knowledge.ts';
-import type { Option, PosedQuestion, Position, Prompt } from './question.ts';
+import type { Option, PosedQuestion, PaxosSeatPosition, Prompt } from './question.ts';
 import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
 
 type Test = (option: Option) => boolean;
@@ -13,7 +13,7 @@ export function solve({ prompt, position, options }: PosedQuestion): Option | un
   return options.find(testFor(prompt, position));
 }
 
-function testFor(prompt: Prompt, position: Position): Test {
+function testFor(prompt: Prompt, position: PaxosSeatPosition): Test {
   const { armies, letters } = position;
   const quorum = quorumOf(armies);
   const notebook = position.notebook ?? EMPTY_NOTEBOOK;

@@ -1,7 +1,7 @@
 /** The questions that can fairly be asked about a position, by concept. */
 import type { Concept, Misconception } from '../concepts.ts';
 import { game } from '../moves.ts';
-import { GENERALS, lastTermOf, termAt, type Delivery, type Id, type Log, type Position } from '../position.ts';
+import { GENERALS, lastTermOf, termAt, type Delivery, type Id, type Log, type RaftPosition } from '../position.ts';
 import { UNLIMITED_RAFT, type Choice, type Prompt, type Reason } from './question.ts';
 
 export interface Draft {
@@ -12,7 +12,7 @@ export interface Draft {
   readonly guesses: readonly (readonly [Choice, Misconception])[];
 }
 
-export const FORMS: Readonly<Record<Concept, (position: Position) => readonly Draft[]>> = {
+export const FORMS: Readonly<Record<Concept, (position: RaftPosition) => readonly Draft[]>> = {
   voting: (position) => lettersIn(position, 'request').flatMap((letter) => vote(position, letter) ?? []),
   terms: (position) => lettersIn(position, 'request', 'append').flatMap((letter) => standing(position, letter) ?? []),
   matching: (position) => lettersIn(position, 'append').flatMap((letter) => append(position, letter) ?? []),
@@ -21,7 +21,7 @@ export const FORMS: Readonly<Record<Concept, (position: Position) => readonly Dr
 };
 
 /** Only letters of their sender's present term, so that what they say can be seen in the picture. */
-function lettersIn(position: Position, ...kinds: readonly Delivery['kind'][]): readonly Delivery[] {
+function lettersIn(position: RaftPosition, ...kinds: readonly Delivery['kind'][]): readonly Delivery[] {
   return game
     .legalMoves(UNLIMITED_RAFT, position)
     .filter((move) => 'from' in move)
@@ -35,7 +35,7 @@ const byRecency: Order = (a, b) => byLastTerm(a, b) || byLength(a, b);
 
 const OVERLOOKED = { stale: 'old-term-counts', voted: 'votes-twice', behind: 'anyone-leads' } as const;
 
-function vote({ generals }: Position, letter: Delivery): Draft | null {
+function vote({ generals }: RaftPosition, letter: Delivery): Draft | null {
   const { log } = generals[letter.from];
   const voter = generals[letter.to];
   const holds = {
@@ -61,7 +61,7 @@ function vote({ generals }: Position, letter: Delivery): Draft | null {
   };
 }
 
-function standing(position: Position, letter: Delivery): Draft | null {
+function standing(position: RaftPosition, letter: Delivery): Draft | null {
   const { role, term } = position.generals[letter.to];
   if (role === 'follower' || term === letter.term) return null;
   const { generals, refusal } = game.play(UNLIMITED_RAFT, position, letter);
@@ -87,7 +87,7 @@ function appendReason(log: Log, sent: Log, step: number): Reason {
   return termAt(log, step) === termAt(sent, step) ? 'copy' : 'conflict';
 }
 
-function append(position: Position, letter: Delivery): Draft | null {
+function append(position: RaftPosition, letter: Delivery): Draft | null {
   const { from, to, term, step } = letter;
   const { log: sent } = position.generals[from];
   const { log, term: own } = position.generals[to];
@@ -114,11 +114,11 @@ function append(position: Position, letter: Delivery): Draft | null {
 }
 
 /** The generals who could get this many votes, their own included, if voters compared logs in this order. */
-function winners({ generals }: Position, order: Order, votes = 2): readonly Id[] {
+function winners({ generals }: RaftPosition, order: Order, votes = 2): readonly Id[] {
   return GENERALS.filter((id) => generals.filter(({ log }) => order(generals[id].log, log) >= 0).length >= votes);
 }
 
-function electable(position: Position): readonly Draft[] {
+function electable(position: RaftPosition): readonly Draft[] {
   const ids = winners(position, byRecency);
   const loser = GENERALS.find((id) => !ids.includes(id));
   const among = (order: Order, votes?: number): Choice => ({ kind: 'generals', ids: winners(position, order, votes) });
@@ -139,7 +139,7 @@ function electable(position: Position): readonly Draft[] {
   return [{ prompt: { form: 'electable' }, reason, answer: { kind: 'generals', ids }, guesses }];
 }
 
-function committed(position: Position, leader: Id): Draft | null {
+function committed(position: RaftPosition, leader: Id): Draft | null {
   const { generals } = position;
   const { role, term, log, route } = generals[leader];
   if (role !== 'leader' || generals.some((one) => one.term > term)) return null;

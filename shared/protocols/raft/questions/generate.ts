@@ -4,7 +4,7 @@ import { judged, buildOptions } from '#shared/learning/questions/candidates.ts';
 import type { QuestionGenerator } from '#shared/learning/questions/part.ts';
 import type { Concept } from '../concepts.ts';
 import { game } from '../moves.ts';
-import { GENERALS, moveId, type Id, type Move, type Position } from '../position.ts';
+import { GENERALS, moveId, type Id, type Move, type RaftPosition } from '../position.ts';
 import { FORMS, type Draft } from './forms.ts';
 import { REASONS, UNLIMITED_RAFT, positionAfter, type Choice, type PosedQuestion, type Question } from './question.ts';
 
@@ -14,8 +14,8 @@ const MAX_ENTRIES = 4;
 const FEWEST_OPTIONS = 3;
 
 /** The position after each move of a game in which leaders change often and most appends are lost, so that logs differ. */
-function randomGame(dice: Dice): readonly Position[] {
-  const positions: Position[] = [];
+function randomGame(dice: Dice): readonly RaftPosition[] {
+  const positions: RaftPosition[] = [];
   let now = game.opening(UNLIMITED_RAFT);
   const play = (move: Move): void => void positions.push((now = game.play(UNLIMITED_RAFT, now, move)));
   const leads = (id: Id): boolean => now.generals[id].role === 'leader';

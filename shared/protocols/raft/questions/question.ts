@@ -2,11 +2,11 @@ import type { QuestionFront, Solution } from '#shared/learning/questions/part.ts
 import type { Concept, Misconception } from '../concepts.ts';
 import { RAFT } from '../design.ts';
 import { game } from '../moves.ts';
-import type { Challenge, Delivery, General, Id, Position, RefusalReason } from '../position.ts';
+import type { Challenge, Delivery, General, Id, RaftPosition, RefusalReason } from '../position.ts';
 
 export const UNLIMITED_RAFT: Challenge = { plan: RAFT, start: [], terms: Infinity };
 
-export function positionAfter(moves: readonly string[]): Position {
+export function positionAfter(moves: readonly string[]): RaftPosition {
   return (
     game.positionsOf(UNLIMITED_RAFT, game.movesNamed(UNLIMITED_RAFT, moves)).at(-1) ?? game.opening(UNLIMITED_RAFT)
   );

@@ -3,7 +3,7 @@ import { PROTOCOL_RECORD_FORMAT } from '#shared/engine/game/header.ts';
 import type { SessionRecord } from '#shared/engine/game/record.ts';
 import type { PlanFlaw, Model, Rematch } from '#shared/learning/puzzles/part.ts';
 import { outline } from '../outline.ts';
-import { campIn, GAME, isSplit, type Challenge, type Move, type Plan, type Position } from './position.ts';
+import { campIn, GAME, isSplit, type Challenge, type Move, type Plan, type TwoPhasePosition } from './position.ts';
 
 export type PuzzleId = (typeof outline.puzzles)[number];
 
@@ -12,7 +12,7 @@ export type LineId = 'prepare' | 'commit' | 'abort' | 'give-up' | 'vote' | 'foll
 
 export interface Types {
   readonly challenge: Challenge;
-  readonly position: Position;
+  readonly position: TwoPhasePosition;
   readonly move: Move;
 }
 
@@ -56,7 +56,7 @@ function repaired({ plan, ready, powers }: Challenge, repair: string): Challenge
  * Replays an attack against the repaired plan, leaving out moves that have become impossible. Afterwards every letter
  * gets through, and each camp that is still waiting times out once, unless it just has.
  */
-function rematch(original: Challenge, attack: readonly Move[], challenge: Challenge): Rematch<Position> {
+function rematch(original: Challenge, attack: readonly Move[], challenge: Challenge): Rematch<TwoPhasePosition> {
   let position = GAME.opening(challenge);
   const positions = [position];
   const attempt = (move: Move | undefined): boolean => {
@@ -82,7 +82,7 @@ function rematch(original: Challenge, attack: readonly Move[], challenge: Challe
 
 const MS_PER_EVENT = 500;
 
-function recordOf(challenge: Challenge, positions: readonly Position[], id: string): SessionRecord {
+function recordOf(challenge: Challenge, positions: readonly TwoPhasePosition[], id: string): SessionRecord {
   const acts = [...positions.flatMap((position) => position.acts), { type: 'ended' }];
   return {
     header: { format: PROTOCOL_RECORD_FORMAT, protocol: outline.id, id, armies: challenge.ready.length },
@@ -90,7 +90,7 @@ function recordOf(challenge: Challenge, positions: readonly Position[], id: stri
   };
 }
 
-function keyOf(_: Challenge, { camps, yes, powers }: Position): string {
+function keyOf(_: Challenge, { camps, yes, powers }: TwoPhasePosition): string {
   const states = camps.map(({ state, isDown, hasWaited, letter, vote }) => [
     state,
     isDown,

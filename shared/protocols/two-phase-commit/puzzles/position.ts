@@ -48,7 +48,7 @@ export interface Camp {
   readonly vote: Reply | null;
 }
 
-export interface Position {
+export interface TwoPhasePosition {
   /** The officer first. */
   readonly camps: readonly Camp[];
   /** The army behind each yes that the officer has received. */
@@ -64,22 +64,22 @@ export interface Position {
 const FRESH: Camp = { state: 'working', hasPromised: false, isDown: false, hasWaited: false, letter: null, vote: null };
 
 export const seatOfCamp = (camp: number): Seat => (camp === 0 ? OFFICER : acceptorOf(camp));
-export const campIn = ({ camps }: Position, camp: number): Camp => camps[camp] ?? FRESH;
-export const generalsIn = ({ camps }: Position): readonly number[] => armiesOf(camps.length - 1);
+export const campIn = ({ camps }: TwoPhasePosition, camp: number): Camp => camps[camp] ?? FRESH;
+export const generalsIn = ({ camps }: TwoPhasePosition): readonly number[] => armiesOf(camps.length - 1);
 
 const isUndecided = ({ state, isDown }: Camp): boolean => !isDown && decisionIn(state) === null;
 
-export function isSplit(position: Position): boolean {
+export function isSplit(position: TwoPhasePosition): boolean {
   const states = generalsIn(position).map((general) => campIn(position, general).state);
   return states.includes('committed') && states.includes('aborted');
 }
 
-function opening({ ready, powers }: Challenge): Position {
+function opening({ ready, powers }: Challenge): TwoPhasePosition {
   const camps = [FRESH, ...ready.map(() => FRESH)];
   return broadcast({ camps, yes: [], powers, move: null, acts: [], asked: 0 }, 'prepare');
 }
 
-function legalMoves(_: Challenge, position: Position): readonly Move[] {
+function legalMoves(_: Challenge, position: TwoPhasePosition): readonly Move[] {
   const { camps, yes, powers } = position;
   const where = (kind: Move['kind'], isLegal: (camp: Camp, index: number) => boolean): readonly Move[] =>
     camps.flatMap((camp, index) => (isLegal(camp, index) ? [{ kind, camp: index }] : []));
@@ -92,7 +92,7 @@ function legalMoves(_: Challenge, position: Position): readonly Move[] {
   ];
 }
 
-function play(challenge: Challenge, before: Position, move: Move): Position {
+function play(challenge: Challenge, before: TwoPhasePosition, move: Move): TwoPhasePosition {
   const { kind, camp } = move;
   const position = { ...before, move, acts: [] };
   switch (kind) {
@@ -118,7 +118,7 @@ const INITIALS = { deliver: 'd', vote: 'v', copy: 'c', 'time-out': 't', raid: 'r
 
 export const GAME = gameOf({ opening, legalMoves, play, moveId: ({ kind, camp }) => `${INITIALS[kind]}${camp}` });
 
-function deliver({ ready }: Challenge, before: Position, general: number): Position {
+function deliver({ ready }: Challenge, before: TwoPhasePosition, general: number): TwoPhasePosition {
   const { letter, state } = campIn(before, general);
   if (letter === null) return before;
   const position = recorded(withCamp(before, general, { letter: null }), { type: 'delivered', letter: letter.id });
@@ -133,7 +133,7 @@ function deliver({ ready }: Challenge, before: Position, general: number): Posit
   return withCamp(voted, general, { vote: reply, hasPromised: agrees });
 }
 
-function hear({ plan, ready }: Challenge, before: Position, general: number, isYes: boolean): Position {
+function hear({ plan, ready }: Challenge, before: TwoPhasePosition, general: number, isYes: boolean): TwoPhasePosition {
   const position = recorded(before, { type: 'delivered', letter: `vote-${general}` });
   if (!isUndecided(campIn(position, 0))) return position;
   if (!isYes) return decide(position, 0, 'abort');
@@ -143,7 +143,7 @@ function hear({ plan, ready }: Challenge, before: Position, general: number, isY
   return count >= needed ? decide({ ...position, yes }, 0, 'commit') : { ...position, yes };
 }
 
-function timeOut({ plan, ready }: Challenge, before: Position, camp: number): Position {
+function timeOut({ plan, ready }: Challenge, before: TwoPhasePosition, camp: number): TwoPhasePosition {
   const { state, hasWaited } = campIn(before, camp);
   if (state === 'working') {
     const hasMajority = camp === 0 && new Set(before.yes).size >= quorumOf(ready.length);
@@ -162,7 +162,7 @@ function timeOut({ plan, ready }: Challenge, before: Position, camp: number): Po
 }
 
 /** A question and its answer get through at once. A seat that is still free to abort does so first. */
-function ask(before: Position, asker: number, other: number): Position {
+function ask(before: TwoPhasePosition, asker: number, other: number): TwoPhasePosition {
   const from = seatOfCamp(asker);
   const to = seatOfCamp(other);
   const asked = before.asked + 1;
@@ -182,7 +182,7 @@ function ask(before: Position, asker: number, other: number): Position {
   );
 }
 
-function raid(before: Position, camp: number): Position {
+function raid(before: TwoPhasePosition, camp: number): TwoPhasePosition {
   const down = recorded(withCamp(before, camp, { isDown: true }), { type: 'crashed', seat: seatOfCamp(camp) });
   return (camp === 0 ? generalsIn(down) : [camp]).reduce(
     (position, general) => capture(capture(position, general, 'letter'), general, 'vote'),
@@ -191,13 +191,13 @@ function raid(before: Position, camp: number): Position {
 }
 
 /** The officer also sends its decision to every general. */
-function decide(before: Position, camp: number, decision: Decision): Position {
+function decide(before: TwoPhasePosition, camp: number, decision: Decision): TwoPhasePosition {
   const notebook = { state: STATE_OF[decision] };
   const position = recorded(withCamp(before, camp, notebook), { type: 'wrote', by: seatOfCamp(camp), notebook });
   return camp === 0 ? broadcast(position, decision) : position;
 }
 
-function broadcast(before: Position, kind: 'prepare' | Decision): Position {
+function broadcast(before: TwoPhasePosition, kind: 'prepare' | Decision): TwoPhasePosition {
   return generalsIn(before).reduce((position, general) => {
     const letter = { id: `${kind}-${general}`, from: OFFICER, to: seatOfCamp(general), kind } as const;
     const sent = recorded(withCamp(capture(position, general, 'letter'), general, { letter }), {
@@ -208,23 +208,23 @@ function broadcast(before: Position, kind: 'prepare' | Decision): Position {
   }, before);
 }
 
-function capture(position: Position, general: number, which: 'letter' | 'vote'): Position {
+function capture(position: TwoPhasePosition, general: number, which: 'letter' | 'vote'): TwoPhasePosition {
   const letter = campIn(position, general)[which];
   if (letter === null) return position;
   return recorded(withCamp(position, general, { [which]: null }), { type: 'captured', letter: letter.id });
 }
 
-const withCamp = (position: Position, camp: number, change: Partial<Camp>): Position => ({
+const withCamp = (position: TwoPhasePosition, camp: number, change: Partial<Camp>): TwoPhasePosition => ({
   ...position,
   camps: position.camps.with(camp, { ...campIn(position, camp), ...change }),
 });
 
-const recorded = (position: Position, ...acts: readonly ProtocolAct[]): Position => ({
+const recorded = (position: TwoPhasePosition, ...acts: readonly ProtocolAct[]): TwoPhasePosition => ({
   ...position,
   acts: [...position.acts, ...acts],
 });
 
-const used = (position: Position, power: 'raid' | 'copy'): Position => ({
+const used = (position: TwoPhasePosition, power: 'raid' | 'copy'): TwoPhasePosition => ({
   ...position,
   powers: { ...position.powers, [power]: position.powers[power] - 1 },
 });

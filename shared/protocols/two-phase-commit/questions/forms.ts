@@ -7,12 +7,12 @@ import { STATE_OF, type Decision, type LetterKind, type NotebookState } from '..
 import { OFFICER } from '../outline.ts';
 import { outcomeOf } from '../referee.ts';
 import { conclusionOn } from './knowledge.ts';
-import type { Choice, Position, Prompt, Reason, Statement, WitnessPair } from './question.ts';
+import type { Choice, TwoPhaseSeatPosition, Prompt, Reason, Statement, WitnessPair } from './question.ts';
 import { QuestionGame } from './question-game.ts';
 
 export interface Draft {
   readonly prompt: Prompt;
-  readonly position: Position;
+  readonly position: TwoPhaseSeatPosition;
   readonly candidates: readonly Candidate<Choice, Misconception>[];
   readonly reason: Reason;
   readonly witnesses?: WitnessPair | null;

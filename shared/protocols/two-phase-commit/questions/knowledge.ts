@@ -6,7 +6,7 @@ import { acceptorsOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
 import type { LetterKind } from '../letters.ts';
 import { OFFICER } from '../outline.ts';
-import type { Position, Statement, WitnessGame, WitnessPair } from './question.ts';
+import type { TwoPhaseSeatPosition, Statement, WitnessGame, WitnessPair } from './question.ts';
 
 type Camp = Omit<WitnessGame[number], 'seat'>;
 
@@ -22,7 +22,7 @@ const GENERAL_CAMPS: readonly Camp[] = [
 
 export function conclusionOn(
   statement: Statement,
-  position: Position,
+  position: TwoPhaseSeatPosition,
 ): { readonly verdict: YesNoUnknown; readonly witnesses: WitnessPair | null } {
   const games = gamesThatFit(position);
   const yes = games.find((game) => holds(statement, game));
@@ -39,7 +39,7 @@ function holds(statement: Statement, game: WitnessGame): boolean {
 
 const allPromised = (game: WitnessGame): boolean => game.every(({ seat, promised }) => seat === OFFICER || promised);
 
-function gamesThatFit(position: Position): readonly WitnessGame[] {
+function gamesThatFit(position: TwoPhaseSeatPosition): readonly WitnessGame[] {
   const seats: readonly Seat[] = [OFFICER, ...acceptorsOf(position.armies)];
   let games: readonly WitnessGame[] = [[]];
   for (const seat of seats) {
@@ -49,7 +49,7 @@ function gamesThatFit(position: Position): readonly WitnessGame[] {
   return games.filter(isReachable);
 }
 
-function fits(seat: Seat, camp: Camp, { seat: own, history, notebook }: Position): boolean {
+function fits(seat: Seat, camp: Camp, { seat: own, history, notebook }: TwoPhaseSeatPosition): boolean {
   if (seat === own) {
     const hasPromised = history.some((entry) => entry.type === 'sent' && entry.kind === 'yes');
     return camp.state === notebook && camp.promised === hasPromised;

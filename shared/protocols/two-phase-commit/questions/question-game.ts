@@ -17,7 +17,7 @@ import { OFFICER } from '../outline.ts';
 import { RECORD } from '../record.ts';
 import { advance, newReferee, seatIn, type Referee } from '../referee.ts';
 import { findingOn, type Effect } from '../rules.ts';
-import type { HistoryEntry, Position } from './question.ts';
+import type { HistoryEntry, TwoPhaseSeatPosition } from './question.ts';
 
 export class QuestionGame {
   readonly referee: Referee;
@@ -115,7 +115,7 @@ export class QuestionGame {
     return findingOn(seatIn(this.referee, this.seat), effect, this.armies) === null;
   }
 
-  position(): Position {
+  position(): TwoPhaseSeatPosition {
     const { armies, seat, referee } = this;
     const down = [...referee.seats.keys()].filter((one) => referee.messages.down.has(one));
     return { armies, seat, history: [...this.#history], notebook: seatIn(referee, seat).notebook.state, down };

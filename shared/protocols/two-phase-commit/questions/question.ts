@@ -12,7 +12,7 @@ export type HistoryEntry =
   /** A raid, which destroyed every letter that had arrived. */
   | { readonly type: 'raid' };
 
-export interface Position {
+export interface TwoPhaseSeatPosition {
   readonly armies: number;
   readonly seat: Seat;
   readonly history: readonly HistoryEntry[];
@@ -59,5 +59,5 @@ export interface Reason {
 export type WitnessGame = readonly { readonly seat: Seat; readonly state: NotebookState; readonly promised: boolean }[];
 export type WitnessPair = readonly [yes: WitnessGame, no: WitnessGame];
 
-export type PosedQuestion = QuestionFront<Concept, Prompt, Position, Option>;
+export type PosedQuestion = QuestionFront<Concept, Prompt, TwoPhaseSeatPosition, Option>;
 export type Question = PosedQuestion & Solution<Misconception, Reason, WitnessGame>;

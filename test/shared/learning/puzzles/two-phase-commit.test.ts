@@ -14,7 +14,7 @@ import {
   isSplit,
   type Challenge,
   type Move,
-  type Position,
+  type TwoPhasePosition,
 } from '#shared/protocols/two-phase-commit/puzzles/position.ts';
 import { finish, randomGameOf } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
@@ -26,7 +26,7 @@ const endOf = (challenge: Challenge, moves: readonly Move[]) =>
   model.positionsOf(challenge, moves).at(-1) ?? model.opening(challenge);
 
 /** The officer is down, and every general who is up can only wait. */
-function isBlocked(position: Position): boolean {
+function isBlocked(position: TwoPhasePosition): boolean {
   const up = position.camps.filter(({ isDown }) => !isDown);
   return campIn(position, 0).isDown && up.length > 0 && up.every(({ state }) => state === 'prepared');
 }

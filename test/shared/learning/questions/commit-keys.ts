@@ -5,7 +5,12 @@
 import { Dice } from '#shared/engine/game/dice.ts';
 import { acceptorsOf, armiesOf } from '#shared/engine/game/seats.ts';
 import { QuestionGame } from '#shared/protocols/paxos/questions/question-game.ts';
-import type { Option, Position, Question, Statement } from '#shared/protocols/two-phase-commit/questions/question.ts';
+import type {
+  Option,
+  TwoPhaseSeatPosition,
+  Question,
+  Statement,
+} from '#shared/protocols/two-phase-commit/questions/question.ts';
 
 /** Each camp's notebook, and every kind of letter that it may have sent on the way there. */
 type Game = Readonly<Record<string, { readonly state: string; readonly sent: readonly string[] }>>;
@@ -42,7 +47,7 @@ function everyGame(armies: number): readonly Game[] {
 const GAMES = new Map([3, 4, 5].map((armies) => [armies, everyGame(armies)]));
 
 /** Burnt letters are forgotten. A question shows only that its sender was in doubt, so it has promised. */
-export function gamesThatFit({ armies, seat, history, notebook }: Position): readonly Game[] {
+export function gamesThatFit({ armies, seat, history, notebook }: TwoPhaseSeatPosition): readonly Game[] {
   const held = history.slice(history.findLastIndex(({ type }) => type === 'raid') + 1);
   const hasPromised = history.some((entry) => entry.type === 'sent' && entry.kind === 'yes');
   return (GAMES.get(armies) ?? []).filter(
@@ -60,7 +65,7 @@ export function isTrueIn(statement: Statement, game: Game): boolean {
 }
 
 /** Whether the protocol takes the seat to this state, or has it there already, in every game that fits. */
-function mayWrite(position: Position, state: string): boolean {
+function mayWrite(position: TwoPhaseSeatPosition, state: string): boolean {
   const reaches = (game: Game): boolean => game[position.seat]?.state === state;
   return gamesThatFit(position).every((game) => reaches(game) || stepsFrom(game).some(reaches));
 }
@@ -77,7 +82,7 @@ const WRITTEN_FIRST = {
 };
 
 /** Whether a new officer gets a time chosen by the generals who are up, before Paxos's own referee. */
-function paxosGoesOn({ armies, down }: Position): boolean {
+function paxosGoesOn({ armies, down }: TwoPhaseSeatPosition): boolean {
   const scene = new QuestionGame(new Dice('paxos'), 'officer', { armies });
   const up = armiesOf(armies).filter((army) => !down.includes(`A${army}`));
   try {

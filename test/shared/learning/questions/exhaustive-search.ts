@@ -6,7 +6,7 @@ import { castVote, recordGrant, newAcceptorState } from '#shared/protocols/paxos
 import { choosableValues } from '#shared/protocols/paxos/choosable.ts';
 import type { Pair } from '#shared/protocols/paxos/letters.ts';
 import { armyOf, isAcceptor } from '#shared/engine/game/seats.ts';
-import type { Position } from '#shared/protocols/paxos/questions/question.ts';
+import type { PaxosSeatPosition } from '#shared/protocols/paxos/questions/question.ts';
 import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
 
 const ARMIES = [1, 2, 3];
@@ -59,7 +59,7 @@ export const newTimeIsChoosable =
   };
 
 /** The numbers and values that a position uses, in order. */
-export function labelsIn({ letters, votes }: Position): { numbers: number[]; values: string[] } {
+export function labelsIn({ letters, votes }: PaxosSeatPosition): { numbers: number[]; values: string[] } {
   const pairs = [...(votes ?? []), ...letters, ...letters.flatMap((one) => ('accepted' in one && one.accepted) || [])];
   const promised = letters.flatMap((letter) => (letter.kind === 'reject' ? [letter.promised] : []));
   return {
@@ -71,7 +71,7 @@ export function labelsIn({ letters, votes }: Position): { numbers: number[]; val
 }
 
 /** The messages that must have been sent, the reports that they carried, and the numbers that the seat owns. */
-function evidenceIn({ seat, letters, votes }: Position) {
+function evidenceIn({ seat, letters, votes }: PaxosSeatPosition) {
   const sent = new Set<Message>();
   const reports = new Map<Message, number>();
   const vote = (army: number, { n, value }: Pair) => sent.add(`2a ${n} ${value}`).add(`2b ${n} ${army}`);
@@ -91,7 +91,12 @@ function evidenceIn({ seat, letters, votes }: Position) {
 }
 
 /** Calls `visit` for each state that fits the position, until it returns true. */
-function explore(position: Position, numbers: readonly number[], values: readonly string[], visit: Statement): void {
+function explore(
+  position: PaxosSeatPosition,
+  numbers: readonly number[],
+  values: readonly string[],
+  visit: Statement,
+): void {
   const { seat, letters, votes } = position;
   const { sent, reports, owned } = evidenceIn(position);
   const maskOf = (holds: (army: number) => boolean): number =>
@@ -184,7 +189,7 @@ function explore(position: Position, numbers: readonly number[], values: readonl
  * which it places above the others and in each gap in turn.
  */
 export function searchVerdict(
-  position: Position,
+  position: PaxosSeatPosition,
   holds: Statement,
   { extraNumber = true, extraValue = true } = {},
 ): YesNoUnknown | 'no-game' {

@@ -14,7 +14,12 @@ import { judgeProposal } from '#shared/protocols/paxos/officer-rules.ts';
 import { acceptorsOf, armyOf, quorumOf, type Acceptor, type Seat } from '#shared/engine/game/seats.ts';
 import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
 import { questionForPlayer } from '#shared/protocols/paxos/questions/generate.ts';
-import { TIMES, type Option, type Position, type Question } from '#shared/protocols/paxos/questions/question.ts';
+import {
+  TIMES,
+  type Option,
+  type PaxosSeatPosition,
+  type Question,
+} from '#shared/protocols/paxos/questions/question.ts';
 import { isLong } from '../../../support/seeds.ts';
 import {
   hasVoted,
@@ -31,7 +36,11 @@ export function emptyView(seat: Seat, settings: Partial<RuleSettings> = {}): Pla
 }
 
 /** An officer's view, rebuilt from its letters alone. */
-export function officerView({ armies, seat, letters }: Pick<Position, 'armies' | 'seat' | 'letters'>): PlayerView {
+export function officerView({
+  armies,
+  seat,
+  letters,
+}: Pick<PaxosSeatPosition, 'armies' | 'seat' | 'letters'>): PlayerView {
   const view = emptyView(seat, { armies });
   for (const letter of letters) {
     if (letter.to === seat) viewEvent(view, { at: 0, type: 'delivered', letter });

@@ -5,7 +5,7 @@ import type { Letter, Request } from '#shared/protocols/paxos/letters.ts';
 import { paxosImpossibility } from '#shared/protocols/paxos/possible.ts';
 import { advance, findingsOnAct, generalIn, newReferee, type Referee } from '#shared/protocols/paxos/referee.ts';
 import { acceptorOf, armiesOf, armyOf, isProposer, type Proposer } from '#shared/engine/game/seats.ts';
-import type { Position, WitnessGame } from '#shared/protocols/paxos/questions/question.ts';
+import type { PaxosSeatPosition, WitnessGame } from '#shared/protocols/paxos/questions/question.ts';
 import { labelsIn } from './exhaustive-search.ts';
 
 /** A letter without its ids. */
@@ -19,7 +19,7 @@ export interface Replayed {
   readonly seen: ReadonlySet<string>;
 }
 
-export function replayWitness(position: Position, witness: WitnessGame): Replayed {
+export function replayWitness(position: PaxosSeatPosition, witness: WitnessGame): Replayed {
   const { armies, seat, letters } = position;
   const referee = newReferee({ armies, acceptRule: 'textbook', tent: 'separate' });
   const wanted = new Set(letters.map(contentOf));

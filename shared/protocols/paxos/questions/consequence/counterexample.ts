@@ -7,14 +7,14 @@ import { isProtocolEvent, type SessionRecord } from '../../play/record.ts';
 import { generalIn, type Referee } from '../../referee.ts';
 import { gameChoosing, isGame, proposing, timesNamed, unnamedTime, withLastAccepted } from '../knowledge.ts';
 import { armyBit, assuming, findGame, type PartialGame } from '../possible-games.ts';
-import type { Position } from '../question.ts';
+import type { PaxosSeatPosition } from '../question.ts';
 import { FittingGame, hasLettersOf, headerFor, outlineOf } from './fitting-game.ts';
 import { inRoundOrder, stamped } from './in-round-order.ts';
 import type { Claim } from './wrong-answer.ts';
 
 /** Null if the search finds none. */
 export function counterexampleTo(
-  position: Position,
+  position: PaxosSeatPosition,
   claim: Claim,
 ): { readonly record: SessionRecord; readonly verdict: Verdict } | null {
   const outline = outlineOf(position);
@@ -32,7 +32,11 @@ export function counterexampleTo(
 }
 
 /** The simplest comes first. */
-function candidatesFor(position: Position, outline: PartialGame, claim: Claim): readonly ReturnType<typeof findGame>[] {
+function candidatesFor(
+  position: PaxosSeatPosition,
+  outline: PartialGame,
+  claim: Claim,
+): readonly ReturnType<typeof findGame>[] {
   const named = timesNamed(position);
   const plain = findGame(outline);
   if (claim.about === 'accepted') {
@@ -52,7 +56,7 @@ function candidatesFor(position: Position, outline: PartialGame, claim: Claim): 
   return isGame(next) ? [withLastAccepted(next)] : [];
 }
 
-function refutes(referee: Referee, position: Position, claim: Claim): boolean {
+function refutes(referee: Referee, position: PaxosSeatPosition, claim: Claim): boolean {
   const value = referee.chosen[0]?.value;
   switch (claim.about) {
     case 'accepted': {

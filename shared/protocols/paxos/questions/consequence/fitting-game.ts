@@ -11,18 +11,18 @@ import { highestReported } from '../../safe-values.ts';
 import { subsets } from '../../tally.ts';
 import { fittingOutline } from '../knowledge.ts';
 import type { BallotConstraints, PartialGame } from '../possible-games.ts';
-import type { Ballot, Position, WitnessGame } from '../question.ts';
+import type { Ballot, PaxosSeatPosition, WitnessGame } from '../question.ts';
 
-export function headerFor({ armies }: Position): SessionRecord['header'] {
+export function headerFor({ armies }: PaxosSeatPosition): SessionRecord['header'] {
   return { format: RECORD_FORMAT, id: 'your-answer', armies, acceptRule: 'textbook', tent: 'separate' };
 }
 
-export function ownerOf(n: number, { armies }: Pick<Position, 'armies'>): Proposer {
+export function ownerOf(n: number, { armies }: Pick<PaxosSeatPosition, 'armies'>): Proposer {
   return proposerOf(((n - 1) % armies) + 1);
 }
 
 /** What a position leaves open, without the seat's own unused numbers. Null if no rule-abiding game fits it. */
-export function outlineOf(position: Position): PartialGame | null {
+export function outlineOf(position: PaxosSeatPosition): PartialGame | null {
   const outline = fittingOutline(position);
   const top = outline?.slots.at(-1);
   if (outline === null || top === undefined) return null;
@@ -32,7 +32,7 @@ export function outlineOf(position: Position): PartialGame | null {
 }
 
 /** Whether the seat has all the letters of the position in this game, in the same order. */
-export function hasLettersOf({ seat, letters }: Position, events: readonly ProtocolEvent[]): boolean {
+export function hasLettersOf({ seat, letters }: PaxosSeatPosition, events: readonly ProtocolEvent[]): boolean {
   const all = new Map<string, Letter>();
   const seen = events.flatMap((event) => {
     const sent = event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : null;
@@ -52,7 +52,7 @@ function contentOf(letter: Letter): string {
 }
 
 /** A general who is shown only a notebook has had the letters that wrote it. They come before the letter that waits. */
-export function withNotebookLetters(position: Position): Position {
+export function withNotebookLetters(position: PaxosSeatPosition): PaxosSeatPosition {
   const { seat, letters, notebook } = position;
   if (notebook === null || !isAcceptor(seat) || letters.some(({ from }) => from === seat)) return position;
   const { promised, accepted } = notebook;
@@ -73,10 +73,10 @@ export function withNotebookLetters(position: Position): Position {
 /** Plays a game of ballots lazily: a hidden move is made only when a letter that the seat has seen depends on it. */
 export class FittingGame {
   readonly line: Line;
-  readonly #position: Position;
+  readonly #position: PaxosSeatPosition;
   readonly #ballots: WitnessGame;
 
-  constructor(position: Position, ballots: WitnessGame) {
+  constructor(position: PaxosSeatPosition, ballots: WitnessGame) {
     this.line = lineFrom({ header: headerFor(position), events: [] });
     this.#position = position;
     this.#ballots = ballots;

@@ -2,7 +2,7 @@
 import { acceptorOf, acceptorsOf, armyOf, proposerOf } from '#shared/engine/game/seats.ts';
 import { analyseGame } from '../../account/ballots.ts';
 import { collect, giveOrders, lineFrom, play, replyTo, type Line } from '../../account/line.ts';
-import { actsOf, searchAfter, splitPlans, type Position as Start, type Round } from '../../account/split-search.ts';
+import { actsOf, searchAfter, splitPlans, type SearchState, type Round } from '../../account/split-search.ts';
 import type { ProtocolEvent } from '../../events.ts';
 import { judgeRecord } from '../../judge/judge.ts';
 import type { Verdict } from '../../judge/verdict.ts';
@@ -12,7 +12,7 @@ import { sessionIndexOf } from '../../replay/session-index.ts';
 import { subsets } from '../../tally.ts';
 import { isGame, timesNamed, unnamedTime } from '../knowledge.ts';
 import { findGame } from '../possible-games.ts';
-import { TIMES, type Position } from '../question.ts';
+import { TIMES, type PaxosSeatPosition } from '../question.ts';
 import { FittingGame, hasLettersOf, headerFor, outlineOf, ownerOf } from './fitting-game.ts';
 import { inRoundOrder, stamped } from './in-round-order.ts';
 import { notebookIn, type Move } from './wrong-answer.ts';
@@ -28,7 +28,7 @@ export interface Harm {
 const MAX_NEW_ROUNDS = 2;
 
 /** Null if the search finds none. It yields between its steps, so that a page can stay responsive. */
-export function* harmOf(position: Position, move: Move): Generator<undefined, Harm | null> {
+export function* harmOf(position: PaxosSeatPosition, move: Move): Generator<undefined, Harm | null> {
   const outline = outlineOf(position);
   const ballots = outline && findGame(outline);
   if (!isGame(ballots)) return null;
@@ -47,7 +47,7 @@ export function* harmOf(position: Position, move: Move): Generator<undefined, Ha
   return null;
 }
 
-function makeMove(line: Line, { armies, seat }: Position, move: Move): void {
+function makeMove(line: Line, { armies, seat }: PaxosSeatPosition, move: Move): void {
   if (move.type === 'answer') {
     const { request, reply, notebook } = move;
     play(line, { type: 'answered', by: request.to, re: request.id, notebook, reply });
@@ -62,7 +62,7 @@ function makeMove(line: Line, { armies, seat }: Position, move: Move): void {
 /** For each set of new rounds, smallest first, the games in which two times are chosen. */
 function* splitsOf(
   past: SessionRecord,
-  position: Position,
+  position: PaxosSeatPosition,
   move: Move,
 ): Generator<readonly (readonly ProtocolEvent[])[]> {
   const { seat } = position;
@@ -83,7 +83,7 @@ function* splitsOf(
   for (let count = 0; count <= MAX_NEW_ROUNDS; count += 1) {
     for (const added of subsets(unused, count)) {
       const rounds = [...now.rounds.filter(({ officer }) => officer !== seat), ...added];
-      const start: Start = { ...now, proposals, rounds };
+      const start: SearchState = { ...now, proposals, rounds };
       yield splitPlans({ ...search, generals, allowsTies }, start).map((steps) => {
         const line = lineFrom(past);
         for (const act of actsOf(start, steps)) play(line, act);
@@ -95,7 +95,7 @@ function* splitsOf(
 
 /** Only the order of numbers matters, so this is one rival's number from each gap, and two above all the others. */
 function unusedRounds(
-  position: Position,
+  position: PaxosSeatPosition,
   named: readonly number[],
   begun: readonly { readonly n: number }[],
 ): readonly Round[] {
@@ -108,14 +108,19 @@ function unusedRounds(
 }
 
 /** The real proposal that a general reports, although they refused it. It is as safe as any, so it can only fake a proof. */
-function refusedProposalIn(position: Position, move: Move): Pair | null {
+function refusedProposalIn(position: PaxosSeatPosition, move: Move): Pair | null {
   const report = move.type === 'answer' && move.reply.kind === 'promise' ? move.reply.accepted : null;
   const isReal = position.letters.some((letter) => letter.kind === 'accept' && samePair(letter, report));
   return isReal && (report?.n ?? 0) > (notebookIn(position).accepted?.n ?? 0) ? report : null;
 }
 
 /** Just too few generals accept the `refused` proposal, and the false report completes an officer's proof of it. */
-function falseProof(past: SessionRecord, position: Position, move: Move, refused: Pair): readonly ProtocolEvent[] {
+function falseProof(
+  past: SessionRecord,
+  position: PaxosSeatPosition,
+  move: Move,
+  refused: Pair,
+): readonly ProtocolEvent[] {
   const line = lineFrom(past);
   const { n } = move.type === 'answer' ? move.request : move;
   const you = acceptorOf(armyOf(position.seat));
@@ -133,7 +138,7 @@ function falseProof(past: SessionRecord, position: Position, move: Move, refused
 }
 
 /** Null unless the judge finds harm, and no broken rule but in the event that is still stamped `move` and what followed from it. */
-function confirmed(position: Position, events: readonly ProtocolEvent[], move: number): Harm | null {
+function confirmed(position: PaxosSeatPosition, events: readonly ProtocolEvent[], move: number): Harm | null {
   if (!hasLettersOf(position, events)) return null;
   const { seat } = position;
   const seq = events.findIndex((event) => event.seq === move) + 1;

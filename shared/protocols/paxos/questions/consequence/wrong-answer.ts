@@ -6,7 +6,7 @@ import { judgeGeneral } from '../../general-rules.ts';
 import { isRequest, type Letter, type Pair, type Reply, type Request } from '../../letters.ts';
 import type { Notebook } from '../../notebook.ts';
 import { timesNamed, unnamedTime } from '../knowledge.ts';
-import type { Option, Position, Question } from '../question.ts';
+import type { Option, PaxosSeatPosition, Question } from '../question.ts';
 
 export type Move =
   | { readonly type: 'answer'; readonly request: Request; readonly reply: Reply; readonly notebook: Notebook }
@@ -24,8 +24,8 @@ export type Cost = 'refusal' | 'wait' | 'choice' | 'retry';
 
 export type WrongAnswer =
   /** `position` includes the further replies that an answer to "how many more?" waits for. */
-  | { readonly kind: 'unsafe'; readonly position: Position; readonly move: Move }
-  | { readonly kind: 'claim'; readonly position: Position; readonly claim: Claim }
+  | { readonly kind: 'unsafe'; readonly position: PaxosSeatPosition; readonly move: Move }
+  | { readonly kind: 'claim'; readonly position: PaxosSeatPosition; readonly claim: Claim }
   | { readonly kind: 'needless'; readonly cost: Cost };
 
 /** Null for the key, and for a misreading, a miscount or a needless doubt, which the explanation answers. */
@@ -89,25 +89,30 @@ export function wrongAnswerOf(question: Question, optionId: string): WrongAnswer
 }
 
 const needless = (cost: Cost): WrongAnswer => ({ kind: 'needless', cost });
-const claimed = (position: Position, claim: Claim): WrongAnswer => ({ kind: 'claim', position, claim });
+const claimed = (position: PaxosSeatPosition, claim: Claim): WrongAnswer => ({ kind: 'claim', position, claim });
 
-function proposal(position: Position, n: number, value: string): WrongAnswer {
+function proposal(position: PaxosSeatPosition, n: number, value: string): WrongAnswer {
   return { kind: 'unsafe', position, move: { type: 'propose', n, value } };
 }
 
 /** What an officer who feels free would propose: their wish, unless their letters name it already. */
-function freeTime(position: Position, wish: string): string {
+function freeTime(position: PaxosSeatPosition, wish: string): string {
   const named = timesNamed(position);
   return named.includes(wish) ? unnamedTime(named) : wish;
 }
 
-function highestReport({ letters }: Position, n: number): string | undefined {
+function highestReport({ letters }: PaxosSeatPosition, n: number): string | undefined {
   const reports = letters.flatMap((letter) => (letter.kind === 'promise' && letter.n === n && letter.accepted) || []);
   return reports.toSorted((a, b) => b.n - a.n)[0]?.value;
 }
 
 /** The position after `count` more promises for `n`, or with a `value` that many more acceptances. */
-function withMoreReplies(position: Position, count: number, n: number, value: string | null): Position {
+function withMoreReplies(
+  position: PaxosSeatPosition,
+  count: number,
+  n: number,
+  value: string | null,
+): PaxosSeatPosition {
   const { armies, seat, letters } = position;
   const kind = value === null ? 'promise' : 'accepted';
   const hasReplied = (army: number): boolean =>
@@ -128,7 +133,7 @@ function lastReportOf(letters: readonly Letter[], army: number): Pair | null {
 }
 
 /** A general's notebook, which follows from their replies if the question doesn't show it. */
-export function notebookIn({ notebook, letters }: Position): Notebook {
+export function notebookIn({ notebook, letters }: PaxosSeatPosition): Notebook {
   if (notebook !== null) return notebook;
   const granted = letters.filter((letter) => letter.kind === 'promise' || letter.kind === 'accepted');
   const vote = granted.findLast((letter) => letter.kind === 'accepted');
@@ -139,7 +144,7 @@ export function notebookIn({ notebook, letters }: Position): Notebook {
 }
 
 /** An option may give only the reply, the report or the notebook. The rest of the answer is then right. */
-function generalsAnswer(position: Position, option: Option): WrongAnswer | null {
+function generalsAnswer(position: PaxosSeatPosition, option: Option): WrongAnswer | null {
   const request = position.letters.findLast(isRequest);
   if (request === undefined) return null;
   const before = notebookIn(position);
