@@ -6,6 +6,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { PlayerHeader } from '#shared/engine/game/header.ts';
+  import { nightNumberOf } from '#shared/engine/room/campaign.ts';
   import Note from '../../ui/board/Note.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import { nightTitle } from '../../ui/words/nights.ts';
@@ -14,12 +15,10 @@
   let { header, children }: { header: PlayerHeader; children: Snippet } = $props();
 
   const cast = useCast();
-
-  const mission = $derived(header.mission ?? 1);
 </script>
 
 <Note>
-  <p class="title">{nightTitle(cast, mission)}</p>
+  <p class="title">{nightTitle(cast, nightNumberOf(header))}</p>
   <p class="role">{@render children()}</p>
 </Note>
 

@@ -15,6 +15,7 @@
   import type { Letter } from '#shared/engine/game/message-log.ts';
   import type { Seat } from '#shared/engine/game/seats.ts';
   import type { PlayerView } from '#shared/engine/game/view.ts';
+  import { nightNumberOf } from '#shared/engine/room/campaign.ts';
   import type { PinnedCard, Walker } from '../../ui/board/pieces.ts';
   import { seatNotices } from '../../platform/browser/notice-place.svelte.ts';
   import { m } from '#messages';
@@ -294,7 +295,7 @@
     {:else if mishap !== null}
       {sentences([mishap, question])}
     {:else if isBriefing}
-      <span class="told">{nightBriefing(cast, play.header.mission ?? 1)}</span>{sentenceGap()}{inbox.open
+      <span class="told">{nightBriefing(cast, nightNumberOf(play.header))}</span>{sentenceGap()}{inbox.open
         ? prompt
         : job}
     {:else}

@@ -15,7 +15,7 @@ export interface BestRun {
 
 interface Night {
   readonly session: string;
-  readonly mission: number;
+  readonly nightNumber: number;
   readonly score: Score | null;
 }
 
@@ -28,8 +28,8 @@ export function bestRun(best: BestRun | undefined, nights: readonly Night[], cou
 
 /** Null unless these are the nights of one run, from its first to its last, and all are judged. */
 function wholeRun(nights: readonly Night[], count: number): BestRun | null {
-  const scores = nights.flatMap(({ session, mission, score }, i) =>
-    score?.progress && (mission - 1) % count === i ? [{ ...score.progress, length: score.length, session }] : [],
+  const scores = nights.flatMap(({ session, nightNumber, score }, i) =>
+    score?.progress && (nightNumber - 1) % count === i ? [{ ...score.progress, length: score.length, session }] : [],
   );
   const last = scores[count - 1];
   if (last === undefined) return null;

@@ -1,6 +1,6 @@
 /** Who plays where in a campaign among friends. The game grows with the number of players, seats rotate, and bots fill the rest. */
 import { armyOf, isProposer, type Seat } from '../game/seats.ts';
-import { campaignSettings, MIN_PLAYERS_FOR_RED, nightOf } from './campaign.ts';
+import { campaignSettings, MIN_PLAYERS_FOR_RED, nightNumberOf, nightOf } from './campaign.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { redCommanderIn } from './finished-nights.ts';
 import { nextInRing, rotationRing } from './rotation.ts';
@@ -38,7 +38,7 @@ export function addArmy(outline: Outline, { chairs, phase }: RoomState, member: 
 }
 
 interface Lineup {
-  readonly mission: number;
+  readonly nightNumber: number;
   readonly armies: number;
   readonly places: ReadonlyMap<Member, SeatOrRed>;
 }
@@ -47,7 +47,7 @@ interface Lineup {
 export function nextLineup(outline: Outline, room: RoomState): Lineup {
   const { settings, chairs, red, intermission } = room;
   const movesOn = intermission && !room.again;
-  const mission = (settings.mission ?? 1) + (movesOn ? 1 : 0);
+  const nightNumber = nightNumberOf(settings) + (movesOn ? 1 : 0);
   const seated = [...chairs].flatMap(([seat, { member }]) => (member === null ? [] : [[member, seat] as const]));
   const people = [...seated.map(([member]) => member), ...(red === null ? [] : [red])];
   const programs = programSeats(room);
@@ -56,7 +56,7 @@ export function nextLineup(outline: Outline, room: RoomState): Lineup {
     red !== null &&
     (!movesOn || people.length === 1 || redCommanderIn(room.nights.at(-1)) !== red);
   const draftsRed =
-    !outline.noRedSeat && !keepsRed && hasRedArmy(outline, room, mission, people.length - programs.length);
+    !outline.noRedSeat && !keepsRed && hasRedArmy(outline, room, nightNumber, people.length - programs.length);
   const blue = people.length - (keepsRed || draftsRed ? 1 : 0);
   // The first night keeps the size that the host has chosen, and a program keeps its seat.
   const least = Math.max(movesOn ? 0 : settings.armies, ...programs.map(armyOf));
@@ -77,14 +77,14 @@ export function nextLineup(outline: Outline, room: RoomState): Lineup {
     );
     if (seat !== undefined) places.set(member, seat);
   }
-  return { mission, armies, places };
+  return { nightNumber, armies, places };
 }
 
 /** Whether a person commands the red army in this night. A chosen commander stays, but a drafted one serves only one night. */
-function hasRedArmy(outline: Outline, { red, nights }: RoomState, mission: number, people: number): boolean {
+function hasRedArmy(outline: Outline, { red, nights }: RoomState, nightNumber: number, people: number): boolean {
   const isItsNight = (number: number): boolean => nightOf(outline, number).id === outline.redNight;
-  const wasDrafted = isItsNight(mission - 1) && redCommanderIn(nights.at(-2)) === null;
-  return (red !== null && !wasDrafted) || (isItsNight(mission) && people >= MIN_PLAYERS_FOR_RED);
+  const wasDrafted = isItsNight(nightNumber - 1) && redCommanderIn(nights.at(-2)) === null;
+  return (red !== null && !wasDrafted) || (isItsNight(nightNumber) && people >= MIN_PLAYERS_FOR_RED);
 }
 
 /** Picks the red army's commander: an officer if possible, and among those whoever has commanded it least often. */
@@ -99,7 +99,7 @@ function draft({ nights }: RoomState, places: Lineup['places'], ring: readonly S
 }
 
 export function seatForNight(outline: Outline, room: RoomState): readonly RoomEvent[] {
-  const { mission, armies, places } = nextLineup(outline, room);
+  const { nightNumber, armies, places } = nextLineup(outline, room);
   const moves = [...places].map(([member, seat]): RoomEvent => {
     if (seat === 'red') return { type: 'commanded', member };
     const isProgram = seatOf(room, member) === seat && room.chairs.get(seat)?.program === true;
@@ -108,7 +108,7 @@ export function seatForNight(outline: Outline, room: RoomState): readonly RoomEv
   const bots = outline.seats(armies).filter((seat) => ![...places.values()].includes(seat));
   // Seat the players first, because a seat that a player leaves loses its bot.
   return [
-    { type: 'settled', settings: campaignSettings(outline, armies, mission, room.settings) },
+    { type: 'settled', settings: campaignSettings(outline, armies, nightNumber, room.settings) },
     ...moves,
     ...bots.map((seat): RoomEvent => ({ type: 'manned', seat, bot: true })),
   ];

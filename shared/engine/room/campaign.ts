@@ -20,11 +20,19 @@ export const MIN_PLAYERS_FOR_RED = 4;
  * A campaign's room settings. Each night's other settings are generated when it starts, so these reveal nothing to the
  * host. Of the `chosen` settings, only those that last for the whole campaign are kept.
  */
-export function campaignSettings(outline: Outline, armies?: number, mission = 1, chosen: object = {}): RoomSettings {
+export function campaignSettings(
+  outline: Outline,
+  armies?: number,
+  nightNumber = 1,
+  chosen: object = {},
+): RoomSettings {
   const defaults = defaultSettings(outline);
   const kept = pickSettings(settingTableOf(outline), chosen, (row) => row.inCampaign);
-  return { ...defaults, ...kept, armies: armies ?? defaults.armies, mission, campaign: true };
+  return { ...defaults, ...kept, armies: armies ?? defaults.armies, mission: nightNumber, campaign: true };
 }
+
+/** A night's number counts a room's nights from 1, across its campaigns. Settings and headers store it as `mission`. */
+export const nightNumberOf = (stored: { readonly mission?: number }): number => stored.mission ?? 1;
 
 export interface Night {
   /** Which of the room's campaigns it belongs to, from 1. */
@@ -35,10 +43,10 @@ export interface Night {
   readonly id: string;
 }
 
-export function nightOf({ nights = [] }: Outline, mission: number): Night {
+export function nightOf({ nights = [] }: Outline, nightNumber: number): Night {
   const { length } = nights;
-  const index = (mission - 1) % length;
-  return { round: Math.ceil(mission / length), number: index + 1, length, id: nights[index] ?? '' };
+  const index = (nightNumber - 1) % length;
+  return { round: Math.ceil(nightNumber / length), number: index + 1, length, id: nights[index] ?? '' };
 }
 
 /** No two of these letters look alike, and without vowels they spell no word. */

@@ -1,20 +1,20 @@
 import type { Outline } from '../game/outline.ts';
 import type { FinishedNight } from './parts/campaign.ts';
 import { isProposer } from '../game/seats.ts';
-import { nightOf } from './campaign.ts';
+import { nightNumberOf, nightOf } from './campaign.ts';
 import type { Member } from './events.ts';
 import type { SeatOrRed } from './parts/members.ts';
 import type { RoomState } from './state.ts';
 
 /** The finished nights of the current or just ended campaign, including any that were replaced. */
 export function nightsSoFar(outline: Outline, { settings, nights, intermission }: RoomState): readonly FinishedNight[] {
-  const { mission = 1 } = settings;
-  const first = mission - nightOf(outline, mission).number + 1;
-  let expected = intermission ? mission : mission - 1;
+  const nightNumber = nightNumberOf(settings);
+  const first = nightNumber - nightOf(outline, nightNumber).number + 1;
+  let expected = intermission ? nightNumber : nightNumber - 1;
   const found: FinishedNight[] = [];
   for (const night of nights.toReversed()) {
     // The host may have set up another campaign since this was played.
-    if (night.mission < first || night.mission !== (night.replaced ? expected + 1 : expected)) break;
+    if (night.nightNumber < first || night.nightNumber !== (night.replaced ? expected + 1 : expected)) break;
     if (!night.replaced) expected -= 1;
     found.unshift(night);
   }

@@ -5,7 +5,7 @@ import { modeOf } from '../../engine/game/mode.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import { playHistoryOf } from '../../engine/room/battle-seating.ts';
 import { slowedForRed } from '../../engine/room/battle.ts';
-import { nightOf } from '../../engine/room/campaign.ts';
+import { nightNumberOf, nightOf } from '../../engine/room/campaign.ts';
 import { needsLossless, settingsInEffect } from '../../engine/room/programs.ts';
 import { gameHeader, type RoomSettings } from '../../engine/room/settings.ts';
 import type { RoomState } from '../../engine/room/state.ts';
@@ -74,13 +74,13 @@ const LAST_ORDERS_MS = 20_000;
 function campaignHeader(room: RoomBeforeGame, session: string, seed: string): GameHeader {
   const { outline, hosting } = room.protocol;
   const { settings, chairs, red } = room.state;
-  const { id } = nightOf(outline, settings.mission ?? 1);
+  const { id } = nightOf(outline, nightNumberOf(settings));
   const people = peopleIn(chairs);
   const previous = room.game?.header ?? null;
   const table = { id, armies: settings.armies, people, red: red !== null, settings, previous };
   const { catches, ...dealt } = hosting.dealNight(table, new Dice(`${seed} plot`));
   // Only the room's very first night is guided. Those who play again know the rules.
-  const level = (settings.mission ?? 1) === 1 ? 'guided' : 'exam';
+  const level = nightNumberOf(settings) === 1 ? 'guided' : 'exam';
   return {
     ...gameHeader(outline, { ...settings, dawn: LAST_ORDERS_MS, ...dealt, level }, session, seed),
     campaign: {

@@ -7,7 +7,7 @@ import { isAcceptor, type Seat } from '../../engine/game/seats.ts';
 import { needsLossless, settingsInEffect } from '../../engine/room/programs.ts';
 import { nextTrick, NO_SET_STANDINGS, setSoFar, type Trick } from '../../engine/room/battle-set.ts';
 import { nextLineup } from '../../engine/room/campaign-seating.ts';
-import { nightOf } from '../../engine/room/campaign.ts';
+import { nightNumberOf, nightOf } from '../../engine/room/campaign.ts';
 import { isNewRole, mayOpenGame, mayRepeat, nightsSoFar } from '../../engine/room/finished-nights.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { LessonPartView } from '../../engine/room/hosting.ts';
@@ -69,7 +69,7 @@ export function roomViewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer
   const { state, game, presence, countdown } = room;
   const names = deputy ? new Map([...room.names].filter(([other]) => deputy.seesName(other))) : room.names;
   const { code, phase, settings, host, chairs, partners, red, members } = state;
-  const { mission = 1, story = null } = settings;
+  const { story = null } = settings;
   const seated = new Set<Member>(partners.keys());
   if (red !== null) seated.add(red);
   const watcher = (other: Member): WatcherView => ({
@@ -132,7 +132,7 @@ export function roomViewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer
     lesson: lessonOf(room),
     mission:
       modeOf(settings) === 'campaign'
-        ? { number: mission, finished: state.intermission, nextIn: countdown.nextIn }
+        ? { number: nightNumberOf(settings), finished: state.intermission, nextIn: countdown.nextIn }
         : null,
     campaign: campaignOf(deps, { ...room, names }, member),
     battle: isBattle(settings),
@@ -238,13 +238,13 @@ function campaignOf(deps: ViewDeps, { state, names, countdown }: ViewedRoom, vie
   const { settings, phase, ready, reactions } = state;
   if (modeOf(settings) !== 'campaign') return null;
   const { outline } = protocolIn(deps.protocols, settings);
-  const { round, number, length } = nightOf(outline, settings.mission ?? 1);
+  const { round, number, length } = nightOf(outline, nightNumberOf(settings));
   const { road } = settings as { readonly road?: string };
   const best = outline.settings?.['road'] && state.best;
   const isPlaying = phase === 'playing';
-  const nightView = ({ session, mission, score, places }: FinishedNight): NightView => ({
+  const nightView = ({ session, nightNumber, score, places }: FinishedNight): NightView => ({
     session,
-    number: nightOf(outline, mission).number,
+    number: nightOf(outline, nightNumber).number,
     stars: score?.stars ?? null,
     ...(score?.progress && { progress: { ...score.progress, length: score.length } }),
     open: mayOpenGame(state, viewer, session),

@@ -77,8 +77,9 @@ export function dealNight({ id, armies, people, red }: NightSetup): DealtNight &
 
 export function nightHooks(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid'> {
   const { header, referee } = state;
-  const { mission, campaign } = header;
-  let isRaidPlanned = mission !== undefined && rungOf(campaign ? nightOf(outline, mission).number : mission).raid;
+  const { mission: nightNumber, campaign } = header;
+  let isRaidPlanned =
+    nightNumber !== undefined && rungOf(campaign ? nightOf(outline, nightNumber).number : nightNumber).raid;
   return {
     isMoveDue: (seat) => isMoveDue(state, seat),
     takeRaid() {

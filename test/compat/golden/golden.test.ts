@@ -52,7 +52,9 @@ async function expectClass(name: string, state: object): Promise<void> {
 
 test.each(ROOMS)('the log of a room still loads: %s', async (name) => {
   const state = eventsOf<RoomEvent>(name).reduce((state, event) => evolveRoom(PROTOCOLS, state, event), NO_ROOM);
-  await expect(written(state)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
+  // The files call a night's number `mission`.
+  const nights = state.nights.map(({ session, nightNumber, ...rest }) => ({ session, mission: nightNumber, ...rest }));
+  await expect(written({ ...state, nights })).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 
 test.each(EARLY_CLASSES)('the log of a class still loads: %s', async (name) => {

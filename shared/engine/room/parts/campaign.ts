@@ -3,6 +3,7 @@ import { modeOf } from '../../game/mode.ts';
 import { protocolIn } from '../../game/protocol-id.ts';
 import { countStars } from '../../game/verdict.ts';
 import { bestRun, type BestRun } from '../best-run.ts';
+import { nightNumberOf } from '../campaign.ts';
 import type { Member, Score, SpectatorGuess } from '../events.ts';
 import { GAMES_KEPT, type RoomPart } from './base.ts';
 import { withPresentSeats, type RoomWithBattles, type SeatsByMember } from './battles.ts';
@@ -10,7 +11,7 @@ import { sightsIn, type SeatOrRed } from './members.ts';
 
 export interface FinishedNight {
   readonly session: string;
-  readonly mission: number;
+  readonly nightNumber: number;
   readonly places: ReadonlyMap<Member, SeatOrRed>;
   /** Everyone who was in the room at dawn, watchers included. */
   readonly witnesses: readonly Member[];
@@ -60,8 +61,15 @@ export const campaignPart: RoomPart<RoomWithCampaign> = {
 function withTonight(room: RoomWithCampaign): readonly FinishedNight[] {
   const { settings, session, members, hunches, nights } = room;
   if (modeOf(settings) !== 'campaign' || session === null) return nights;
-  const { mission = 1 } = settings;
-  const tonight = { session, mission, places: sightsIn(room), witnesses: [...members.keys()], hunches, score: null };
+  const nightNumber = nightNumberOf(settings);
+  const tonight = {
+    session,
+    nightNumber,
+    places: sightsIn(room),
+    witnesses: [...members.keys()],
+    hunches,
+    score: null,
+  };
   return [...nights, tonight].slice(-GAMES_KEPT);
 }
 

@@ -33,7 +33,7 @@ test('only the clock and road code settings carry over from one night of a march
 test('after a change between nights, the march goes on and the seats rotate', () => {
   const room = afterNights(march, {}, { clock: 'none' }, { road: 'K7Q4M' });
   expect(room.settings).toMatchObject({ clock: 'none', road: 'K7Q4M' });
-  expect([room.nights.map(({ mission }) => mission), seatOf(room, 'm1')]).toEqual([[1, 2, 3], 'P2']);
+  expect([room.nights.map(({ nightNumber }) => nightNumber), seatOf(room, 'm1')]).toEqual([[1, 2, 3], 'P2']);
 });
 
 test('new settings restart at their own night if they name a different one, or if the campaign has no options', () => {

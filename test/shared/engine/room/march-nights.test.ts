@@ -49,7 +49,7 @@ test('a latecomer who has only watched an officer is new to the role', () => {
 const AGAIN = { type: 'ready', on: true, again: true };
 const track = () =>
   nightsSoFar(outline, room)
-    .map(({ mission, replaced }) => (replaced ? `(${mission})` : mission))
+    .map(({ nightNumber, replaced }) => (replaced ? `(${nightNumber})` : nightNumber))
     .join(' ');
 
 function night(taken, split = false) {

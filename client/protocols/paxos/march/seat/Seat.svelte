@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
+  import { nightNumberOf } from '#shared/engine/room/campaign.ts';
   import { mayAccuse } from '#shared/protocols/paxos/march/decide.ts';
   import { fortStepsOf, type MarchMove } from '#shared/protocols/paxos/march/events.ts';
   import { atFort, ANNOUNCE_GRACE_MS, RAID_MS } from '#shared/protocols/paxos/march/header.ts';
@@ -57,7 +58,8 @@
   const laptop = new MediaQuery('min-width: 62rem');
   // A different night creates a new component.
   const { play } = untrack(() => desk);
-  const { march, armies, mission = 1, level } = play.header;
+  const { march, armies, level } = play.header;
+  const nightNumber = nightNumberOf(play.header);
   const isFirstNight = march.night === 'first';
   const far = (isAcceptor(play.seat) ? proposersOf : acceptorsOf)(armies);
   /** Events from before the page opened are neither animated nor announced. */
@@ -169,7 +171,7 @@
   let isSealed = $state(hasSecret && play.view.lastSentAt === 0);
   /** The desk closes first, so that a late tap can't become a vote. */
   const isInCouncil = $derived(at.now >= (play.view.councilAt ?? Infinity) + ANNOUNCE_GRACE_MS);
-  const briefing = $derived(nightBriefing(cast, mission));
+  const briefing = $derived(nightBriefing(cast, nightNumber));
   const guide = $derived.by(() => {
     const opening = general === null ? undefined : GENERAL_OPENING_TIPS[march.night];
     if (!hasMoved && letter === null && opening) return opening();
