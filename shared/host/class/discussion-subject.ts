@@ -28,7 +28,7 @@ import { highlightedIn, type ShortlistEntry } from '../../class/meetings/discuss
 import type { ClassState } from '../../class/whole/types.ts';
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import type { Failure } from '../../engine/replay/diagnosis.ts';
-import { sightsIn } from '../../engine/room/state.ts';
+import { sightsIn } from '../../engine/room/parts/members.ts';
 import { NEWEST_GENERATOR, versionedSeed } from '../../learning/questions/question.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassArchive } from './class-archive.ts';

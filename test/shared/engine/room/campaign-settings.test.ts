@@ -5,7 +5,7 @@ import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { decideRoom } from '#shared/engine/room/decide.ts';
-import { seatOf } from '#shared/engine/room/state.ts';
+import { seatOf } from '#shared/engine/room/parts/members.ts';
 import { outline as twoPhaseCommit } from '#shared/protocols/two-phase-commit/outline.ts';
 
 /** Plays a night with the `first` settings, and another after each change. */
@@ -33,7 +33,7 @@ test('only the clock and road code settings carry over from one night of a march
 test('after a change between nights, the march goes on and the seats rotate', () => {
   const room = afterNights(march, {}, { clock: 'none' }, { road: 'K7Q4M' });
   expect(room.settings).toMatchObject({ clock: 'none', road: 'K7Q4M' });
-  expect([room.nights.map(({ mission }) => mission), seatOf(room, 'm1')]).toEqual([[1, 2, 3], 'P2']);
+  expect([room.nights.map(({ nightNumber }) => nightNumber), seatOf(room, 'm1')]).toEqual([[1, 2, 3], 'P2']);
 });
 
 test('new settings restart at their own night if they name a different one, or if the campaign has no options', () => {

@@ -5,7 +5,7 @@ import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { decideRoom } from '#shared/engine/room/decide.ts';
 import { isNewRole, nightsSoFar } from '#shared/engine/room/finished-nights.ts';
-import { seatOf } from '#shared/engine/room/state.ts';
+import { seatOf } from '#shared/engine/room/parts/members.ts';
 
 let room, games;
 
@@ -49,7 +49,7 @@ test('a latecomer who has only watched an officer is new to the role', () => {
 const AGAIN = { type: 'ready', on: true, again: true };
 const track = () =>
   nightsSoFar(outline, room)
-    .map(({ mission, replaced }) => (replaced ? `(${mission})` : mission))
+    .map(({ nightNumber, replaced }) => (replaced ? `(${nightNumber})` : nightNumber))
     .join(' ');
 
 function night(taken, split = false) {
