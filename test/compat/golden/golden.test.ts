@@ -7,7 +7,7 @@ import path from 'node:path';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { NO_CLASS } from '#shared/class/whole/class.ts';
-import type { ClassEvent } from '#shared/class/base/class.ts';
+import type { ClassEvent } from '#shared/class/whole/types.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '#shared/protocols/paxos/play/header.ts';
 import { readRecord } from '#shared/protocols/paxos/play/record.ts';
@@ -52,7 +52,9 @@ async function expectClass(name: string, state: object): Promise<void> {
 
 test.each(ROOMS)('the log of a room still loads: %s', async (name) => {
   const state = eventsOf<RoomEvent>(name).reduce((state, event) => evolveRoom(PROTOCOLS, state, event), NO_ROOM);
-  await expect(written(state)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
+  // The files call a night's number `mission`.
+  const nights = state.nights.map(({ session, nightNumber, ...rest }) => ({ session, mission: nightNumber, ...rest }));
+  await expect(written({ ...state, nights })).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 
 test.each(EARLY_CLASSES)('the log of a class still loads: %s', async (name) => {
@@ -97,7 +99,7 @@ test('a lesson written before newer fields existed is still valid, and so are it
 
 test.each([
   ['rooms', ROOMS, 'shared/engine/room/events.ts', 'RoomEvent'],
-  ['classes', [...EARLY_CLASSES, ...CLASSES], 'shared/class/base/class.ts', 'ClassEvent'],
+  ['classes', [...EARLY_CLASSES, ...CLASSES], 'shared/class/whole/types.ts', 'ClassEvent'],
   ['Paxos', GAMES, 'shared/protocols/paxos/play/events.ts', 'GameEvent'],
   // The engine's events are the same in every protocol.
   ['the march', [...GAMES, 'night'], 'shared/protocols/paxos/march/events.ts', 'MarchEvent'],

@@ -1,5 +1,5 @@
 /** Handlers for a meeting: its games, discussions, puzzles and exit ticket, and the help that students get. */
-import { meetingProtocol } from '#shared/class/base/protocol.ts';
+import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
 import {
   discussionNotes,
   otherVotes,
@@ -11,7 +11,7 @@ import { refused } from '#shared/wire/refusal.ts';
 import type { Handlers, Caller } from '../../caller.ts';
 import { asInstructor, asStudent } from './base/preconditions.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import type { Subject } from '#shared/class/meetings/discussion/discussion.ts';
 import { findMeeting } from '#shared/class/meetings/meeting-list.ts';
 import { meetingView } from '#shared/wire/meeting-view.ts';

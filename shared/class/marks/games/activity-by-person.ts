@@ -7,7 +7,7 @@ import type { Seat } from '#shared/engine/game/seats.ts';
 import type { RuleId, Violation } from '#shared/engine/game/verdict.ts';
 import { hasActed } from '#shared/learning/lessons/decisions.ts';
 import type { Member } from '#shared/engine/room/events.ts';
-import type { SeatOrRed } from '#shared/engine/room/state.ts';
+import type { SeatOrRed } from '#shared/engine/room/parts/members.ts';
 import type { Student } from '../../base/people.ts';
 import type { PlayedProtocol } from '../../base/protocol.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';

@@ -1,5 +1,5 @@
 /** How a subject reaches the finished work that `ClassArchive` has moved out of the state. */
-import type { Scope } from '#shared/class/evidence/evidence.ts';
+import type { Scope } from '#shared/class/base/activities.ts';
 import type { ClassLog } from '../base/log.ts';
 
 export interface Shelves<State> {

@@ -14,16 +14,16 @@ import {
 import { ownTask, type Assignment, type Homework, type WorkTerms } from '#shared/class/homework/homework.ts';
 import { isPostponed } from '#shared/class/base/clock-gaps.ts';
 import { scopeKey } from '#shared/class/evidence/evidence.ts';
-import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
+import { homeworkColumnId } from '#shared/class/base/columns.ts';
 import { memo } from '#shared/class/base/collections.ts';
 import type { StudentRecord } from '#shared/class/people/records/records.ts';
 import { extensionOf } from '#shared/class/marks/homework-deadlines.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import { forPlayers } from '#shared/learning/lessons/for-players.ts';
 import { examOf, type Lesson } from '#shared/learning/lessons/lesson.ts';
-import { worksheetScore } from '#shared/class/marks/scope-marks.ts';
+import { worksheetScore } from '#shared/class/homework/worksheet-score.ts';
 import type {
   AssignmentCard,
   AssignmentView,

@@ -2,7 +2,7 @@
  * Attempts at the assignments of a class. Each has its own room, which is reconciled like the class's other rooms. The
  * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
  */
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import type { Assignment, Attempt, Worksheet, WorkTerms } from '#shared/class/homework/homework.ts';
 import type { Person } from '#shared/class/base/people.ts';
 import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';

@@ -1,6 +1,5 @@
 /** Finds out who is beginning a homework, and gives them a pseudonym if they need one. */
 import { extensionOf } from '#shared/class/marks/homework-deadlines.ts';
-import type { CommandOf } from '#shared/class/base/class.ts';
 import type { Starter, Worksheet, WorkTerms } from '#shared/class/homework/homework.ts';
 import type { Person } from '#shared/class/base/people.ts';
 import { isAssignedTo, starterOf, worksheetByToken } from '#shared/class/homework/assignments.ts';
@@ -22,6 +21,8 @@ import type { Admission, PlacedName } from '../people/admission.ts';
 import type { ClassNames } from '../people/names.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { HomeworkLog } from './types.ts';
+import type { OfType } from '#shared/class/base/part.ts';
+import type { InternalClassCommand } from '#shared/class/whole/types.ts';
 
 /** A typed name, or the hash of a device's or a worksheet's token. It is looked up when the work begins, as it may be revoked. */
 export type WorkerCaller = Introduction | { readonly as: string } | { readonly worksheet: string };
@@ -174,7 +175,7 @@ export class HomeworkWorkers {
   /** Starts an attempt or a worksheet, and names the person if they are new. */
   async start(
     { person, newcomer }: Worker,
-    command: CommandOf<'attempt' | 'begin-worksheet'>,
+    command: OfType<InternalClassCommand, 'attempt' | 'begin-worksheet'>,
   ): Promise<Refused | null> {
     const before = this.#log.decided;
     const starting = this.#log.record(command);

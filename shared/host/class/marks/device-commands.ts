@@ -1,8 +1,8 @@
 /** Carries out what the teaching team decides about a student's devices and tries. Each decision goes into the history of the marks. */
 import { conflictsOf } from '#shared/class/marks/whose-work/conflicts.ts';
-import type { ColumnId } from '#shared/class/evidence/mark-pair.ts';
+import type { ColumnId } from '#shared/class/base/columns.ts';
 import type { Authorship } from '#shared/class/people/team.ts';
-import { withdrawStudent } from '#shared/class/meetings/rooms/seats.ts';
+import { withdrawStudent } from '#shared/class/people/leaving.ts';
 import { isStudent } from '#shared/class/people/students.ts';
 import { withApproval, type Enrolled } from '#shared/class/people/devices/devices.ts';
 import { joinedNow } from '#shared/class/marks/joining.ts';
@@ -26,9 +26,10 @@ import type { ClassPresence } from '../base/presence.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Enrolment } from '../people/enrolment.ts';
 import type { TermTracker } from './term-keeper.ts';
-import { settlementOf } from '#shared/class/marks/whose-work/counted-try.ts';
+import { settlementOf } from '#shared/class/evidence/counted-try.ts';
 import type { MarksLog } from './types.ts';
 import { pairedWithPseudonym } from '../people/pairing.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 
 interface ClassParts {
   readonly log: MarksLog;
@@ -150,7 +151,7 @@ function deviceToTake(register: Register, id: string, who: string): StudentRecor
 }
 
 function withSettlement(
-  { state, register }: Enrolled,
+  { state, register }: Enrolled<ClassState>,
   { record: id, column, seen, counts }: CommandOf<'settle'>,
   author: Authorship,
 ): Register | WireRefusal {

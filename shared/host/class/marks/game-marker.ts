@@ -5,16 +5,8 @@ import {
   type GameActivity,
 } from '#shared/class/marks/games/activity-by-person.ts';
 import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
-import {
-  hasEvidence,
-  workIn,
-  type Activity,
-  type Evidence,
-  type EvidenceEvent,
-  type ActivityMiss,
-  type Scope,
-} from '#shared/class/evidence/evidence.ts';
-import type { CommandOf } from '#shared/class/base/class.ts';
+import { hasEvidence, workIn, type Evidence, type WorkEvent } from '#shared/class/evidence/evidence.ts';
+import type { Activity, ActivityMiss, Scope } from '#shared/class/base/activities.ts';
 import type { Student } from '#shared/class/base/people.ts';
 import { evidenceInGame, evidenceInMeeting, type GameParticipation } from '#shared/class/marks/games/game-evidence.ts';
 import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';
@@ -27,12 +19,15 @@ import { hasActed } from '#shared/learning/lessons/decisions.ts';
 import { lessonOf } from '#shared/class/homework/assignments.ts';
 import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
 import type { Member } from '#shared/engine/room/events.ts';
-import { sightsIn, type RoomState, type SeatOrRed } from '#shared/engine/room/state.ts';
+import type { RoomState } from '#shared/engine/room/state.ts';
+import { sightsIn, type SeatOrRed } from '#shared/engine/room/parts/members.ts';
 import { roomAsOfGame } from '../../room/room-as-of-game.ts';
 import type { ConnectionHistory } from '../base/connection-history.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import { playersWhoStalled } from '#shared/class/marks/games/undone-moves.ts';
 import type { MarksLog } from './types.ts';
+import type { OfType } from '#shared/class/base/part.ts';
+import type { InternalClassCommand } from '#shared/class/whole/types.ts';
 
 const READ_AT_ONCE = 4;
 /** Games are held in memory until they are marked, which happens early once they have this many events. */
@@ -42,7 +37,7 @@ interface ReadGame {
   readonly session: string;
   readonly events: number;
   /** The evidence depends on the marks of earlier games, so this is called at the moment of marking. */
-  readonly find: () => CommandOf<'mark'>['found'];
+  readonly find: () => OfType<InternalClassCommand, 'mark'>['found'];
 }
 
 export class GameMarker {
@@ -131,7 +126,7 @@ export class GameMarker {
     room: RoomState,
     activity: GameActivity,
     byMember: ReadonlyMap<Member, readonly Evidence[]>,
-  ): CommandOf<'mark'>['found'] {
+  ): OfType<InternalClassCommand, 'mark'>['found'] {
     const { session } = game;
     const students = this.#log.decided.members.get(room.code) ?? new Map<Member, string>();
     const observed = [...byMember].flatMap(([member, found]) => {
@@ -167,7 +162,7 @@ export class GameMarker {
     const movers = new Set(
       [...activity.seats.map(({ player }) => player), ...commanders].map((one) => students.get(one)),
     );
-    const participated = counted.flatMap(({ student, acted }): EvidenceEvent[] => {
+    const participated = counted.flatMap(({ student, acted }): WorkEvent[] => {
       const done = acted || tried.has(student);
       const event = { type: 'participated', scope, who: [student], activity: `game ${session}`, done } as const;
       if (done) return [event];
@@ -191,7 +186,7 @@ export class GameMarker {
     record: SessionRecord,
     room: RoomState,
     played: GameActivity,
-  ): readonly EvidenceEvent[] {
+  ): readonly WorkEvent[] {
     const { members, turnout = [] } = this.#log.decided;
     const students = members.get(room.code) ?? new Map<Member, Student>();
     const tried = room.aids.flatMap(({ member, aid }) => (aid.type === 'stopped' ? (students.get(member) ?? []) : []));
@@ -205,7 +200,7 @@ export class GameMarker {
       silent.map(({ seat }) => seat),
     );
     const missed = [...undone].flatMap((member) => students.get(member) ?? []);
-    return [...new Set([...took, ...missed])].flatMap((student): EvidenceEvent[] => {
+    return [...new Set([...took, ...missed])].flatMap((student): WorkEvent[] => {
       const done = took.has(student);
       const miss = done ? null : this.#missOf(student, game, false);
       const event = { type: 'participated', scope, who: [student], activity, done } as const;
@@ -221,7 +216,11 @@ export class GameMarker {
   }
 
   /** The evidence from a homework attempt. Only a person's first attempt with any evidence counts, and later ones are practice. */
-  #atHome(scope: { readonly assignment: number }, record: SessionRecord, room: RoomState): CommandOf<'mark'>['found'] {
+  #atHome(
+    scope: { readonly assignment: number },
+    record: SessionRecord,
+    room: RoomState,
+  ): OfType<InternalClassCommand, 'mark'>['found'] {
     const { attempts, portfolio } = this.#log.decided;
     const attempt = attempts.get(room.code);
     const lesson = attempt && lessonOf(this.#log.decided, attempt);

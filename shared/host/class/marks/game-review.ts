@@ -1,6 +1,6 @@
 /** What the teaching team sees in a replay, beyond the game's record. */
 import { blockedMoves } from '#shared/class/marks/games/blocked-moves.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import type { ClassGameEntry } from '#shared/class/meetings/rooms/games.ts';
 import { isPlayed } from '#shared/class/base/protocol.ts';
 import { personSeated, type GameEvent } from '#shared/engine/game/events.ts';

@@ -1,6 +1,6 @@
 /** The grades that an earlier release gave for a class's first meeting and its homework. The gradebook keeps them. */
 import type { Grade, LegacyGrades } from '#shared/class/evidence/mark-pair.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { assignmentIn, attemptsAt, questionCount } from '#shared/class/homework/assignments.ts';
 import { activityByGame } from './student-activity.ts';
 import { isBetter, type LessonResult } from '#shared/learning/lessons/result.ts';

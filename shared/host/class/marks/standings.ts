@@ -6,12 +6,12 @@ import {
   type WeekInView,
 } from '#shared/class/marks/standings/meeting-standings.ts';
 import { scopesOfWeek, weekOf } from '#shared/class/marks/standings/weeks.ts';
-import type { Scope } from '#shared/class/evidence/evidence.ts';
+import type { Scope } from '#shared/class/base/activities.ts';
 import { sessionsIn } from '#shared/class/meetings/rooms/games.ts';
 import { storedScopes } from '#shared/class/meetings/sittings.ts';
 import type { StudentRecord } from '#shared/class/people/records/records.ts';
 import { evidenceViews, type StudentWorkView } from '#shared/wire/marks-view.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import type { ClassProtocols } from '#shared/class/base/protocol.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { Shelves } from '../evidence/shelves.ts';

@@ -1,7 +1,7 @@
 import { activityByStudent, type StudentActivity } from '#shared/class/marks/games/activity-by-person.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import type { ClassGameEntry } from '#shared/class/meetings/rooms/games.ts';
-import { sightsIn } from '#shared/engine/room/state.ts';
+import { sightsIn } from '#shared/engine/room/parts/members.ts';
 import { roomAsOfGame } from '../../room/room-as-of-game.ts';
 import type { ActivityDeps } from '../base/deps.ts';
 

@@ -3,7 +3,7 @@ import type { EarlierGrades } from '#shared/class/marks/term-marks.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import type { LegacyGrades } from '#shared/class/evidence/mark-pair.ts';
 import type { Student } from '#shared/class/base/people.ts';
-import type { ClassState, CommandOf } from '#shared/class/base/class.ts';
+import type { ClassState, InternalClassCommand } from '#shared/class/whole/types.ts';
 import { hasUnstoredGrades } from '#shared/class/meetings/rooms/games.ts';
 import type { Refused } from '#shared/wire/refusal.ts';
 import { classStream } from '../../base/stream-names.ts';
@@ -15,6 +15,7 @@ import { DAY_MS } from '../base/days.ts';
 import { isGuest, sittingOf } from '#shared/class/meetings/sittings.ts';
 import { homeworkGrade, legacyGradesOf } from './single-grades.ts';
 import type { MarksLog } from './types.ts';
+import type { OfType } from '#shared/class/base/part.ts';
 
 export class TermTracker {
   readonly #log: MarksLog;
@@ -104,7 +105,9 @@ export class TermTracker {
     return this.record({ type: 'legacy-graded', grades: await this.legacyGrades() });
   }
 
-  record(record: CommandOf<'went-home' | 'legacy-graded' | 'colleague-set' | 'visited'>): Promise<Refused | null> {
+  record(
+    record: OfType<InternalClassCommand, 'went-home' | 'legacy-graded' | 'colleague-set' | 'visited'>,
+  ): Promise<Refused | null> {
     return this.#log.record(record);
   }
 }

@@ -1,8 +1,8 @@
 /** Runs a step of battles: it seats whoever is waiting, opens rooms as they are needed, and starts each room's next battle. */
 import { rulesLearnt } from '#shared/class/marks/battles-result.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
-import { meetingProtocol } from '#shared/class/base/protocol.ts';
+import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
 import {
   currentBattle,
   decideNextBattle,

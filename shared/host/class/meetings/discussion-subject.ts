@@ -1,5 +1,6 @@
 /** Draws up the shortlist of a discussion, from the current meeting's games or a debrief's moments. */
-import { isPlayed, meetingProtocol, type PlayedProtocol } from '#shared/class/base/protocol.ts';
+import { isPlayed, type PlayedProtocol } from '#shared/class/base/protocol.ts';
+import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
 import {
   discussionsOfMeeting,
   discussionsOfStep,
@@ -23,10 +24,10 @@ import { conceptsToCome, questionAgainst, refutedBefore } from '#shared/class/me
 import { sessionsIn } from '#shared/class/meetings/rooms/games.ts';
 import { memo } from '#shared/class/base/collections.ts';
 import { highlightedIn, type ShortlistEntry } from '#shared/class/meetings/discussion/discussion-views.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
 import type { Failure } from '#shared/engine/replay/diagnosis.ts';
-import { sightsIn } from '#shared/engine/room/state.ts';
+import { sightsIn } from '#shared/engine/room/parts/members.ts';
 import { NEWEST_GENERATOR, versionedSeed } from '#shared/learning/questions/question.ts';
 import { roomAsOfGame } from '../../room/room-as-of-game.ts';
 import {

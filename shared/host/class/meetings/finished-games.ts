@@ -1,5 +1,5 @@
 /** Reads a class's finished games with their verdicts and players, for discussions and recaps. */
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { markingProtocolOf, playedIn, type PlayedProtocol } from '#shared/class/base/protocol.ts';
 import type { FinishedGame } from '#shared/class/meetings/discussion/candidate-moments.ts';

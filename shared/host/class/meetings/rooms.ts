@@ -1,10 +1,10 @@
 /** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
-import { meetingProtocol } from '#shared/class/base/protocol.ts';
+import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
 import { isAnswerSecret } from '#shared/class/meetings/discussion/open-discussion.ts';
 import type { Student } from '#shared/class/base/people.ts';
 import { decideNextNight, isOnCampaign, startsNights } from '#shared/class/meetings/steps/nights.ts';
 import { areGamesPaused } from '#shared/class/meetings/agenda/agenda.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { isNight } from '#shared/engine/game/mode.ts';
 import type { Room } from '../../room/room.ts';

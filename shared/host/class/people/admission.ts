@@ -71,7 +71,13 @@ export class Admission {
   place(said: Introduction, token: string): PlacedName | Refused {
     const { decided } = this.#log;
     const { name } = said;
-    const placed = placeName(this.#names.enrolled(decided), this.#names.typed, said, this.joinedNow());
+    const placed = placeName(
+      this.#names.enrolled(decided),
+      this.#names.typed,
+      said,
+      this.joinedNow(),
+      this.#hooks.workLookup(),
+    );
     switch (placed.is) {
       case 'ambiguous':
         return refused('which-student', { name });
@@ -145,7 +151,7 @@ export class Admission {
   #makeRoom(isExpected: boolean): Refused | null {
     const enrolled = this.#names.enrolled(this.#log.decided);
     if (!isClassFull(enrolled, this.#deps.limits.students)) return null;
-    const guest = idleGuestIn(enrolled);
+    const guest = idleGuestIn(enrolled, this.#hooks.workLookup());
     if (guest !== null) this.#log.runInternal({ type: 'deleted', who: guest.pseudonyms });
     return guest !== null || isExpected ? null : refused('class-full');
   }
@@ -215,7 +221,7 @@ export class Admission {
   /** Forgets a device that has given up its name without doing anything under it. If it was all that made a student, they go too. */
   async dropName(device: Device): Promise<{ readonly dropped?: true } | Refused> {
     const { pseudonyms } = device.own;
-    if (!isDisposable(this.#names.enrolled(this.#log.decided), device)) return {};
+    if (!isDisposable(this.#names.enrolled(this.#log.decided), device, this.#hooks.workLookup())) return {};
     const refusal = await this.#log.record({ type: 'deleted', who: pseudonyms });
     if (refusal === null) await this.#names.forget(pseudonyms);
     return refusal ?? { dropped: true };

@@ -2,7 +2,7 @@
  * Carries out the changes to students' records that also concern the log or the rooms. The log is always
  * written first, so a crash in between never leaves access that the instructor has withdrawn.
  */
-import type { InternalClassCommand } from '#shared/class/base/class.ts';
+import type { InternalClassCommand, ClassState } from '#shared/class/whole/types.ts';
 import type { RecordId, Student } from '#shared/class/base/people.ts';
 import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
 import { rosterEffect } from '#shared/class/people/roster/roster-effect.ts';
@@ -207,7 +207,7 @@ export class Enrolment {
 
   /** An edit that may be refused. Edits are queued, so it is decided again on the register that it finally meets. */
   async tryEdit(
-    decide: (enrolled: Enrolled) => Register | WireRefusal,
+    decide: (enrolled: Enrolled<ClassState>) => Register | WireRefusal,
     ...first: readonly InternalClassCommand[]
   ): Promise<Refused | null> {
     let refusal = null as Refused | null;

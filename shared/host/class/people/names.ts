@@ -14,7 +14,7 @@ import {
 } from '#shared/class/people/records/records.ts';
 import type { Person, RecordId } from '#shared/class/base/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '#shared/class/people/roster/roster.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { registerFromRows, rowsOfRegister } from '#shared/class/people/records/stored-records.ts';
 import { isNamesake, uniqueName } from '#shared/engine/room/names.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
@@ -123,7 +123,7 @@ export class ClassNames {
   }
 
   /** What devices are looked up in. With `decided`, it includes the arrivals that are still being stored. */
-  enrolled(state = this.#log.state): Enrolled {
+  enrolled(state = this.#log.state): Enrolled<ClassState> {
     return { state, register: this.#register, tokenHash: this.#deps.ids.tokenHash };
   }
 

@@ -3,7 +3,7 @@
  * revokes with their link. The rows here only point to that token, so a row without its token has no effect.
  */
 import { OWNER, type Teacher, type TeacherId } from '#shared/class/people/team.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { teacherByToken } from '#shared/class/people/students.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';

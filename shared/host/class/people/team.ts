@@ -1,5 +1,5 @@
 /** The teaching team of a running class: who is in it, and the owner's changes to it. */
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { MAX_COLLEAGUES, OWNER, type Colleague, type Teacher, type TeacherId } from '#shared/class/people/team.ts';
 import { studentByToken, teacherByToken } from '#shared/class/people/students.ts';
 import { sameName, tidyName } from '#shared/engine/room/names.ts';

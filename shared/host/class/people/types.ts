@@ -1,8 +1,9 @@
 /** What the code for a class's people is given by the whole. */
-import type { ClassEvent, ClassState, InternalClassCommand } from '#shared/class/base/class.ts';
+import type { ClassEvent, ClassState, InternalClassCommand } from '#shared/class/whole/types.ts';
 import type { Joined, Person } from '#shared/class/base/people.ts';
 import type { StudentRecord } from '#shared/class/people/records/records.ts';
 import type { ClassLog } from '../base/log.ts';
+import type { WorkLookup } from '#shared/class/people/devices/newcomers.ts';
 
 export type PeopleLog = ClassLog<ClassState, ClassEvent, InternalClassCommand>;
 
@@ -14,6 +15,8 @@ export interface PeopleHooks {
   readonly renameInRooms: (token: string, name: string | null) => Promise<void>;
   /** The meetings and homework that have ended for a student who joins now. */
   readonly joinedNow: () => Joined;
+  /** What each pseudonym has done so far, in meetings and in homework. */
+  readonly workLookup: () => WorkLookup;
   /** Whether any of the record's pseudonyms has work in the gradebook. */
   readonly hasHandedIn: (record: StudentRecord) => boolean;
 }

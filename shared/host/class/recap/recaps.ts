@@ -4,7 +4,7 @@
  */
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import { standingsOf } from '#shared/class/evidence/standing.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';
 import { digestOfGame, type GameDigest } from '#shared/class/recap/game-digest.ts';

@@ -1,5 +1,5 @@
 /** Builds the recap that one member of the teaching team may see. */
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { recordsIn, nameIn } from '#shared/class/people/records/records.ts';
 import type { RecordId, Student } from '#shared/class/base/people.ts';

@@ -1,5 +1,6 @@
 /** Keeps a class quick to open: it takes snapshots, moves finished work to caches ("shelves"), and loads those on request. */
-import { scopeKey, workIn, type Scope } from '#shared/class/evidence/evidence.ts';
+import { scopeKey, workIn } from '#shared/class/evidence/evidence.ts';
+import type { Scope } from '#shared/class/base/activities.ts';
 import {
   EMPTY_SHELF,
   scopesOf,
@@ -11,7 +12,7 @@ import {
   type ArchiveShelf,
 } from '#shared/class/marks/shelves.ts';
 import { trimClassState } from '#shared/class/whole/class.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { chunksSize, type Append } from '../../base/store.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
 import type { ClassDeps } from '../base/deps.ts';

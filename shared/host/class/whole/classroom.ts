@@ -7,7 +7,8 @@ import { stepId, type GameMoment, type ShownAgenda } from '#shared/class/meeting
 import type { ClassProtocols } from '#shared/class/base/protocol.ts';
 import { sessionStream } from '../../base/stream-names.ts';
 import type { CheckedCommand, Worksheet } from '#shared/class/homework/homework.ts';
-import type { ClassCommand, ClassState, InternalClassCommand, StudentCommand } from '#shared/class/base/class.ts';
+import type { ClassCommand, ClassState, InternalClassCommand } from '#shared/class/whole/types.ts';
+import type { StudentCommand } from '#shared/class/meetings/types.ts';
 import { isRestarted, peopleIn } from '#shared/class/homework/assignments.ts';
 import type { Student } from '#shared/class/base/people.ts';
 import { everyStudent, teacherByToken } from '#shared/class/people/students.ts';
@@ -26,8 +27,7 @@ import { DeviceCommands } from '../marks/device-commands.ts';
 import { HomeworkWorkers } from '../homework/workers.ts';
 import { Pairing } from '../people/pairing.ts';
 import { ticketHolderFor } from '#shared/class/marks/whose-work/meeting-work.ts';
-import { withTryBegun } from '#shared/class/marks/whose-work/counted-try.ts';
-import type { ClassDecision } from '#shared/class/base/decision.ts';
+import { withTryBegun } from '#shared/class/marks/whose-work/begun-tries.ts';
 import type { Device } from '#shared/class/people/devices/devices.ts';
 import type { RoomAccess } from '../../room/room-view.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type ClassViewerId } from '../base/presence.ts';
@@ -47,7 +47,7 @@ import { TermTracker } from '../marks/term-keeper.ts';
 import { dashboardView, studentView } from './views.ts';
 import { WholeLog, payerOf } from './log.ts';
 import type { ClassArchive } from './archive.ts';
-import { type StoredLog, CACHE_VERSION } from './snapshots.ts';
+import { CACHE_VERSION, type StoredLog } from './snapshots.ts';
 import { TeachingCommands } from './teaching.ts';
 import { Team } from '../people/team.ts';
 import { OwnerTokens } from '../people/owner-tokens.ts';
@@ -62,7 +62,7 @@ import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
 import { decideClassInternal, decideStudent } from '#shared/class/whole/class.ts';
 import { prepareCommand } from '#shared/class/whole/prepared-command.ts';
 import { shownAgenda, shownSteps } from '#shared/class/meetings/agenda/shown-agenda.ts';
-import { upgradeAgenda } from '#shared/class/meetings/agenda/agenda-upgrade.ts';
+import { upgradeAgenda } from '#shared/class/whole/agenda-upgrade.ts';
 import { isAnswerSecret } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { ClassDowntime } from './downtime.ts';
 import { Recaps } from '../recap/recaps.ts';
@@ -74,6 +74,8 @@ import type { PeopleHooks } from '../people/types.ts';
 import { RecordCommands } from './record-commands.ts';
 import { SentHints } from '../meetings/sent-hints.ts';
 import { TeamAccess } from '../meetings/team-access.ts';
+import type { MarksDecision } from '#shared/class/marks/types.ts';
+import { workLookupOf } from '#shared/class/homework/work-lookup.ts';
 
 export type LoadedClass = StoredLog & StoredNames & { readonly reasons: readonly StoredReason[] };
 
@@ -132,6 +134,7 @@ export class Classroom implements RegistryItem {
       homeworkPseudonyms: () => peopleIn(log.state),
       renameInRooms: (token, name) => this.#rooms.rename(token, name),
       joinedNow: () => joinedNow(log.decided, deps.wallTime()),
+      workLookup: () => workLookupOf(log.decided),
       hasHandedIn: (record) => deviceViews(log.decided, record).some(({ work }) => work.length > 0),
       settleAttempt: (room) => {
         const attempt = log.state.attempts.get(room.code);
@@ -324,7 +327,7 @@ export class Classroom implements RegistryItem {
     );
   }
 
-  #withTry(decision: ClassDecision): ClassDecision {
+  #withTry(decision: MarksDecision): MarksDecision {
     return withTryBegun(this.decided, this.names.register, decision, this.now());
   }
 

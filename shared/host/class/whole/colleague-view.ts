@@ -1,7 +1,7 @@
 /** Narrows the owner's view of a class to what a colleague may see. */
 import { hasRole, type Teacher } from '#shared/class/people/team.ts';
 import { currentWarmUp } from '#shared/class/meetings/steps/warm-up.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { recordsIn } from '#shared/class/people/records/records.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { ClassNames } from '../people/names.ts';

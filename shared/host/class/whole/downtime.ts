@@ -1,8 +1,7 @@
 /** Keeps outages and wrong clocks from counting against a class: its steps stand still, and its deadlines move. */
-import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import { homeworkColumnId, type ColumnId } from '#shared/class/base/columns.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { canMoveDeadlines, movedBy, type ClockGap } from '#shared/class/base/clock-gaps.ts';
-import type { ColumnId } from '#shared/class/evidence/mark-pair.ts';
 import { withRecords, type Register, type StoredRecord } from '#shared/class/people/records/records.ts';
 import { classStream } from '../../base/stream-names.ts';
 import type { ClassNames } from '../people/names.ts';

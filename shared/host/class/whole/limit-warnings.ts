@@ -1,6 +1,7 @@
 /** The limits that a class is approaching, for its dashboard. */
-import { MAX_ASSIGNMENTS, MAX_ATTEMPTS, MAX_LESSONS } from '#shared/class/homework/homework.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import { MAX_ASSIGNMENTS, MAX_ATTEMPTS } from '#shared/class/homework/homework.ts';
+import { MAX_LESSONS } from '#shared/class/meetings/lessons-part.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { homeworkCount } from '#shared/class/homework/assignments.ts';
 import type { LimitWarning } from '#shared/wire/class-view.ts';
 import { assignmentViews } from '../homework/assignment-views.ts';

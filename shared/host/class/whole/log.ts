@@ -1,13 +1,14 @@
 /** The log of a whole class: its state, the commands that append to it, and whose budget each command is charged to. */
 import { lateMissEvent, withMisses } from '#shared/class/meetings/participation/misses.ts';
-import type { Activity } from '#shared/class/evidence/evidence.ts';
+import type { Activity } from '#shared/class/base/activities.ts';
 import type {
   ClassCommand,
   ClassEvent,
   ClassState,
   InternalClassCommand,
-  StudentCommand,
-} from '#shared/class/base/class.ts';
+  ClassDecision,
+} from '#shared/class/whole/types.ts';
+import type { StudentCommand } from '#shared/class/meetings/types.ts';
 import { refused, type Refused, type WireRefusal } from '#shared/wire/refusal.ts';
 import { EventStream, type StreamLength } from '../../base/event-stream.ts';
 import { LogBudget, type BudgetPayer } from '../../base/log-budget.ts';
@@ -18,7 +19,6 @@ import { ClassArchive } from './archive.ts';
 import type { ConnectionHistory } from '../base/connection-history.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { StoredLog } from './snapshots.ts';
-import type { ClassDecision } from '#shared/class/base/decision.ts';
 import { timeSince } from '#shared/class/meetings/sittings.ts';
 import { currentTraits } from '#shared/class/meetings/agenda/step-traits.ts';
 import { evolveClass } from '#shared/class/whole/class.ts';

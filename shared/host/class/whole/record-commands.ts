@@ -1,6 +1,6 @@
 /** Carries out the teaching team's commands about a student's record, which reach into every subject. */
 import { peopleIn } from '#shared/class/homework/assignments.ts';
-import type { InternalClassCommand } from '#shared/class/base/class.ts';
+import type { InternalClassCommand } from '#shared/class/whole/types.ts';
 import type { RecordId } from '#shared/class/base/people.ts';
 import { withoutWaitingFor } from '#shared/class/people/records/accounts.ts';
 import { changesTo } from '#shared/class/people/records/adjustments.ts';
@@ -17,7 +17,7 @@ import {
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { ClassNames } from '../people/names.ts';
 import type { Authorship } from '#shared/class/people/team.ts';
-import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
+import { homeworkColumnId } from '#shared/class/base/columns.ts';
 import { EVERY_COLUMN } from '#shared/class/people/records/mark-history.ts';
 import { unmergeRecord } from '#shared/class/people/records/merges.ts';
 import type { MarkAdjustments } from '../marks/adjustments.ts';

@@ -1,6 +1,6 @@
 /** How long a class and its games are kept, in days. Infinity means until somebody deletes them, which is the default. */
 import type { StoredStep } from '#shared/class/meetings/agenda/agenda.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import { DELETING_DAYS, FOR_GOOD } from '#shared/class/meetings/rooms/games.ts';
 import { meetingsIn } from '#shared/class/meetings/meeting-list.ts';
 import type { RetentionDays } from '#shared/wire/class-view.ts';

@@ -4,10 +4,11 @@
  */
 import { peopleIn } from '#shared/class/homework/assignments.ts';
 import type { Person } from '#shared/class/base/people.ts';
-import { scopeKey, type Scope } from '#shared/class/evidence/evidence.ts';
+import { scopeKey } from '#shared/class/evidence/evidence.ts';
+import type { Scope } from '#shared/class/base/activities.ts';
 import type { ArchiveShelf } from '#shared/class/marks/shelves.ts';
 import { evolveClass, NO_CLASS } from '#shared/class/whole/class.ts';
-import type { ClassEvent, ClassState } from '#shared/class/base/class.ts';
+import type { ClassEvent, ClassState } from '#shared/class/whole/types.ts';
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import type { AssignmentView } from '#shared/wire/class-view.ts';
 import type { Clock } from '../../base/clock.ts';

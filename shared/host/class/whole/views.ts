@@ -1,5 +1,5 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
-import { meetingProtocol, type ClassProtocols } from '#shared/class/base/protocol.ts';
+import type { ClassProtocols } from '#shared/class/base/protocol.ts';
 import { correctionsIn } from '#shared/class/marks/keys/answer-keys.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { highlightedMoment } from '#shared/class/meetings/discussion/open-discussion.ts';
@@ -23,18 +23,27 @@ import {
 } from '#shared/class/meetings/agenda/agenda.ts';
 import { rulesOf, countingAt } from '#shared/class/meetings/steps/table.ts';
 import { placesOf } from '#shared/class/meetings/rooms/seating.ts';
-import type { ClassState } from '#shared/class/base/class.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import type { DashboardView, SittingView, StudentOfClass, StudentView } from '#shared/wire/class-view.ts';
 import { deletionRequests } from '#shared/class/people/students.ts';
 import { isDamaged, nameIn, partIn, recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
-import { quizAtStep, quizView, sealedQuiz, ticketView } from '#shared/class/evidence/quiz.ts';
+import { quizView, sealedQuiz } from '#shared/class/evidence/quiz.ts';
+import { quizAtStep } from '#shared/class/meetings/ticket/ticket-quiz.ts';
+import { ticketView } from '#shared/class/meetings/ticket/ticket-view.ts';
 import { ownWarmUp, warmUpView } from '#shared/class/meetings/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from '../homework/assignment-views.ts';
 import type { ClassNames } from '../people/names.ts';
 import type { ClassReasons } from '../meetings/reasons.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import { protocolField } from '#shared/engine/game/protocol-id.ts';
-import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '#shared/class/meetings/sittings.ts';
+import {
+  meetingProtocol,
+  hasEarlierTicket,
+  isGuest,
+  isInRecess,
+  sittingOf,
+  timeSince,
+} from '#shared/class/meetings/sittings.ts';
 import { meetingSummaries } from '#shared/class/meetings/meeting-list.ts';
 import { currentTraits, isOnlyPlay, traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
 import {
