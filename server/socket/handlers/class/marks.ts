@@ -100,7 +100,10 @@ export const MARKS_HANDLERS = {
   ownTerm: asStudent(async ({ classroom, student, device }) => {
     if (classroom.state.linksOnly && !device.hasProof) return refused('link-required');
     const book = await gradebookIn(classroom, device.own);
-    return { ok: true, gradebook: ownTermOf(classroom.names.enrolled(), book, device, classroom.names.of(student)) };
+    return {
+      ok: true,
+      gradebook: ownTermOf(classroom.names.enrolled(classroom.state), book, device, classroom.names.of(student)),
+    };
   }),
 
   evidence: (caller, request) => (caller.class?.subscriber.teacher ? anyEvidence : ownEvidence)(caller, request),

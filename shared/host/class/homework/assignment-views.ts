@@ -19,7 +19,7 @@ import { memo } from '#shared/class/base/collections.ts';
 import type { StudentRecord } from '#shared/class/people/records/records.ts';
 import { extensionOf } from '#shared/class/marks/homework-deadlines.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { HomeworkState } from '#shared/class/homework/types.ts';
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import { forPlayers } from '#shared/learning/lessons/for-players.ts';
 import { examOf, type Lesson } from '#shared/learning/lessons/lesson.ts';
@@ -39,7 +39,7 @@ import type { Concept } from '#shared/learning/questions/concepts.ts';
 import { countedHomework } from '#shared/class/marks/whose-work/homework-work.ts';
 
 interface NamedClass {
-  readonly state: ClassState;
+  readonly state: HomeworkState;
   readonly names: { readonly participant: (who: string) => Pick<AttemptView, 'name' | 'record' | 'key'> };
 }
 
@@ -48,7 +48,7 @@ const VIEWS = memo<AssignmentView>();
 /** `known`: views of this same state, cached in its snapshot. They avoid reading all the homework just to count it. */
 export function assignmentViews(
   protocols: Outlined,
-  state: ClassState,
+  state: HomeworkState,
   known: readonly AssignmentView[] = [],
 ): readonly AssignmentView[] {
   return state.assignments.flatMap((assignment, i) => {
@@ -63,7 +63,7 @@ export function assignmentViews(
 
 function assignmentView(
   protocols: Outlined,
-  state: ClassState,
+  state: HomeworkState,
   assignment: Assignment,
   number: number,
 ): AssignmentView {
@@ -101,7 +101,7 @@ function summaryOf(lesson: Lesson): LessonAssignmentView['lesson'] {
 }
 
 export function assignmentCard(
-  state: ClassState,
+  state: HomeworkState,
   number: number,
   assignment: Assignment,
   deadline: DeadlineView,
@@ -137,7 +137,7 @@ export function lessonCard(lesson: Lesson) {
   return { lesson: { ...forPlayers(examOf(lesson)), ...cast }, seats: lesson.seats };
 }
 
-function leftOutIn({ marking }: ClassState, number: number): Pick<AssignmentCard, 'leftOut'> {
+function leftOutIn({ marking }: HomeworkState, number: number): Pick<AssignmentCard, 'leftOut'> {
   return marking.leftOut.includes(homeworkColumnId(number)) ? { leftOut: true } : {};
 }
 
@@ -150,7 +150,7 @@ function deadlineOf(assignment: Assignment, extension: number | undefined, secti
 
 export function openHomework(
   protocols: Outlined,
-  state: ClassState,
+  state: HomeworkState,
   now: number,
   record: StudentRecord,
   section: Section | null,
@@ -174,7 +174,7 @@ export function openHomework(
 }
 
 /** What a visitor with only the class's code is offered. Their section is unknown, so a deadline must be everybody's. */
-export function publicHomework(state: ClassState, now: number): readonly OpenHomework[] {
+export function publicHomework(state: HomeworkState, now: number): readonly OpenHomework[] {
   return state.assignments.flatMap((assignment, i) => {
     const { title, gone, until, deadlines = [] } = assignment;
     if (gone || !isAssignmentOpen(assignment, now)) return [];
@@ -223,7 +223,7 @@ export function attemptViews({ state, names }: NamedClass, number: number): read
 
 const DRAFTS = memo<readonly HomeworkDraftView[]>();
 
-export function draftViews(protocols: ClassProtocols, state: ClassState): readonly HomeworkDraftView[] {
+export function draftViews(protocols: ClassProtocols, state: HomeworkState): readonly HomeworkDraftView[] {
   const { drafts = [] } = state;
   return DRAFTS([drafts, state.lessons], () =>
     drafts.flatMap(({ id, homework: draft }) => {

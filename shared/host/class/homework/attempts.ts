@@ -2,7 +2,7 @@
  * Attempts at the assignments of a class. Each has its own room, which is reconciled like the class's other rooms. The
  * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
  */
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { HomeworkState } from '#shared/class/homework/types.ts';
 import type { Assignment, Attempt, Worksheet, WorkTerms } from '#shared/class/homework/homework.ts';
 import type { Person } from '#shared/class/base/people.ts';
 import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';
@@ -201,7 +201,7 @@ export class Attempts {
   }
 
   /** Closes the rooms of attempts to their earlier tokens. Rooms that are not in memory are updated when they are loaded. */
-  revoke(before: ClassState): void {
+  revoke(before: HomeworkState): void {
     const { attempts, members } = this.#log.state;
     for (const { room, token } of attempts.values()) {
       if ((before.attempts.get(room)?.token ?? token) === token) continue;

@@ -1,5 +1,6 @@
 /** What the code for a class's homework is given by the whole. */
-import type { ClassEvent, ClassState, InternalClassCommand } from '#shared/class/whole/types.ts';
-import type { ShelvedLog } from '../evidence/shelves.ts';
+import type { HomeworkState, HomeworkInternalCommand, HomeworkEvent } from '#shared/class/homework/types.ts';
+import type { ClassLog } from '../base/log.ts';
+import type { MeetingsInternalCommand } from '#shared/class/meetings/types.ts';
 
-export type HomeworkLog = ShelvedLog<ClassState, ClassEvent, InternalClassCommand>;
+export type HomeworkLog = ClassLog<HomeworkState, HomeworkEvent, MeetingsInternalCommand | HomeworkInternalCommand>;

@@ -22,7 +22,7 @@ import type { ClassNames } from '../people/names.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { HomeworkLog } from './types.ts';
 import type { OfType } from '#shared/class/base/part.ts';
-import type { InternalClassCommand } from '#shared/class/whole/types.ts';
+import type { HomeworkInternalCommand } from '#shared/class/homework/types.ts';
 
 /** A typed name, or the hash of a device's or a worksheet's token. It is looked up when the work begins, as it may be revoked. */
 export type WorkerCaller = Introduction | { readonly as: string } | { readonly worksheet: string };
@@ -175,7 +175,7 @@ export class HomeworkWorkers {
   /** Starts an attempt or a worksheet, and names the person if they are new. */
   async start(
     { person, newcomer }: Worker,
-    command: OfType<InternalClassCommand, 'attempt' | 'begin-worksheet'>,
+    command: OfType<HomeworkInternalCommand, 'attempt' | 'begin-worksheet'>,
   ): Promise<Refused | null> {
     const before = this.#log.decided;
     const starting = this.#log.record(command);

@@ -18,18 +18,19 @@ import type { Authorship } from '#shared/class/people/team.ts';
 import { excusesFor } from '#shared/class/marks/whose-work/counted-work.ts';
 import type { Enrolment, Edit } from '../people/enrolment.ts';
 import type { MarksLog } from './types.ts';
+import type { MarksInternalCommand } from '#shared/class/marks/types.ts';
 
 type Excuse = Extract<RecordCommand, { type: 'excuse' }>;
 
 export class MarkAdjustments {
   readonly #log: MarksLog;
   readonly #names: ClassNames;
-  readonly #enrolment: Enrolment;
+  readonly #enrolment: Enrolment<MarksInternalCommand>;
   readonly #deps: ClassDeps;
   /** Excuses run one at a time, because a new mark is computed from the durable state, which must include all earlier ones. */
   readonly #excusesInTurn = oneAtATime();
 
-  constructor(log: MarksLog, names: ClassNames, enrolment: Enrolment, deps: ClassDeps) {
+  constructor(log: MarksLog, names: ClassNames, enrolment: Enrolment<MarksInternalCommand>, deps: ClassDeps) {
     this.#log = log;
     this.#names = names;
     this.#enrolment = enrolment;

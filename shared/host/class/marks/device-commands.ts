@@ -4,7 +4,7 @@ import type { ColumnId } from '#shared/class/base/columns.ts';
 import type { Authorship } from '#shared/class/people/team.ts';
 import { withdrawStudent } from '#shared/class/people/leaving.ts';
 import { isStudent } from '#shared/class/people/students.ts';
-import { withApproval, type Enrolled } from '#shared/class/people/devices/devices.ts';
+import { withApproval } from '#shared/class/people/devices/devices.ts';
 import { joinedNow } from '#shared/class/marks/joining.ts';
 import { EVERY_COLUMN, type MarkChange } from '#shared/class/people/records/mark-history.ts';
 import { withDevicesReturned, withOriginNoted, withWorkMoved } from '#shared/class/people/records/merges.ts';
@@ -29,7 +29,7 @@ import type { TermTracker } from './term-keeper.ts';
 import { settlementOf } from '#shared/class/evidence/counted-try.ts';
 import type { MarksLog } from './types.ts';
 import { pairedWithPseudonym } from '../people/pairing.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MarksState } from '#shared/class/marks/types.ts';
 
 interface ClassParts {
   readonly log: MarksLog;
@@ -61,7 +61,9 @@ export class DeviceCommands {
       case 'let-in':
         return this.#letIn(command.students);
       case 'settle':
-        return this.#class.enrolment.tryEdit((enrolled) => withSettlement(enrolled, command, author));
+        return this.#class.enrolment.tryEdit(({ register }) =>
+          withSettlement(this.#class.log.decided, register, command, author),
+        );
       case 'move-work':
         return this.#moveWork(command, author);
       case 'discard-work':
@@ -151,7 +153,8 @@ function deviceToTake(register: Register, id: string, who: string): StudentRecor
 }
 
 function withSettlement(
-  { state, register }: Enrolled<ClassState>,
+  state: MarksState,
+  register: Register,
   { record: id, column, seen, counts }: CommandOf<'settle'>,
   author: Authorship,
 ): Register | WireRefusal {

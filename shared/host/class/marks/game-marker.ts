@@ -27,7 +27,7 @@ import type { ClassDeps } from '../base/deps.ts';
 import { playersWhoStalled } from '#shared/class/marks/games/undone-moves.ts';
 import type { MarksLog } from './types.ts';
 import type { OfType } from '#shared/class/base/part.ts';
-import type { InternalClassCommand } from '#shared/class/whole/types.ts';
+import type { MarksInternalCommand } from '#shared/class/marks/types.ts';
 
 const READ_AT_ONCE = 4;
 /** Games are held in memory until they are marked, which happens early once they have this many events. */
@@ -37,7 +37,7 @@ interface ReadGame {
   readonly session: string;
   readonly events: number;
   /** The evidence depends on the marks of earlier games, so this is called at the moment of marking. */
-  readonly find: () => OfType<InternalClassCommand, 'mark'>['found'];
+  readonly find: () => OfType<MarksInternalCommand, 'mark'>['found'];
 }
 
 export class GameMarker {
@@ -126,7 +126,7 @@ export class GameMarker {
     room: RoomState,
     activity: GameActivity,
     byMember: ReadonlyMap<Member, readonly Evidence[]>,
-  ): OfType<InternalClassCommand, 'mark'>['found'] {
+  ): OfType<MarksInternalCommand, 'mark'>['found'] {
     const { session } = game;
     const students = this.#log.decided.members.get(room.code) ?? new Map<Member, string>();
     const observed = [...byMember].flatMap(([member, found]) => {
@@ -220,7 +220,7 @@ export class GameMarker {
     scope: { readonly assignment: number },
     record: SessionRecord,
     room: RoomState,
-  ): OfType<InternalClassCommand, 'mark'>['found'] {
+  ): OfType<MarksInternalCommand, 'mark'>['found'] {
     const { attempts, portfolio } = this.#log.decided;
     const attempt = attempts.get(room.code);
     const lesson = attempt && lessonOf(this.#log.decided, attempt);

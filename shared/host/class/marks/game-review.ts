@@ -1,6 +1,6 @@
 /** What the teaching team sees in a replay, beyond the game's record. */
 import { blockedMoves } from '#shared/class/marks/games/blocked-moves.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MarksState } from '#shared/class/marks/types.ts';
 import type { ClassGameEntry } from '#shared/class/meetings/rooms/games.ts';
 import { isPlayed } from '#shared/class/base/protocol.ts';
 import { personSeated, type GameEvent } from '#shared/engine/game/events.ts';
@@ -13,7 +13,7 @@ import type { ClassDeps } from '../base/deps.ts';
 /** `sees`: whether the reader may know about this student. */
 export async function reviewGame(
   deps: ClassDeps,
-  { attempts, members }: ClassState,
+  { attempts, members }: MarksState,
   nameOf: (student: string) => string | null,
   { session, room }: ClassGameEntry,
   sees: (student: string) => boolean,

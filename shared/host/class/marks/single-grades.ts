@@ -1,6 +1,6 @@
 /** The grades that an earlier release gave for a class's first meeting and its homework. The gradebook keeps them. */
 import type { Grade, LegacyGrades } from '#shared/class/evidence/mark-pair.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MarksState } from '#shared/class/marks/types.ts';
 import { assignmentIn, attemptsAt, questionCount } from '#shared/class/homework/assignments.ts';
 import { activityByGame } from './student-activity.ts';
 import { isBetter, type LessonResult } from '#shared/learning/lessons/result.ts';
@@ -9,7 +9,7 @@ import { assignmentGrade, classGrade } from '#shared/class/marks/single-grade.ts
 import type { ActivityDeps } from '../base/deps.ts';
 
 /** The grades that an earlier release showed for this class, from that release's games. Empty if none is finished. */
-export async function legacyGradesOf(deps: ActivityDeps, state: ClassState): Promise<LegacyGrades> {
+export async function legacyGradesOf(deps: ActivityDeps, state: MarksState): Promise<LegacyGrades> {
   const isOld = (session: string): boolean => !state.marking.games.has(session);
   const played = state.played.filter(({ session, assignment }) => assignment === undefined && isOld(session));
   const found = await activityByGame(
@@ -31,7 +31,7 @@ export async function legacyGradesOf(deps: ActivityDeps, state: ClassState): Pro
 }
 
 /** The grade of the best attempt under any of these pseudonyms. Null if there is no attempt. */
-export function homeworkGrade(state: ClassState, number: number, pseudonyms: readonly string[]): Grade | null {
+export function homeworkGrade(state: MarksState, number: number, pseudonyms: readonly string[]): Grade | null {
   const assignment = assignmentIn(state, number);
   const own = attemptsAt(state, number).filter(({ person }) => pseudonyms.includes(person));
   if (assignment === null || 'task' in assignment || own.length === 0) return null;

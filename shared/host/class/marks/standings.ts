@@ -11,16 +11,16 @@ import { sessionsIn } from '#shared/class/meetings/rooms/games.ts';
 import { storedScopes } from '#shared/class/meetings/sittings.ts';
 import type { StudentRecord } from '#shared/class/people/records/records.ts';
 import { evidenceViews, type StudentWorkView } from '#shared/wire/marks-view.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MarksState } from '#shared/class/marks/types.ts';
 import type { ClassProtocols } from '#shared/class/base/protocol.ts';
 import type { GameMarker } from './game-marker.ts';
-import type { Shelves } from '../evidence/shelves.ts';
+import type { Shelves } from '../base/log.ts';
 
 interface Loading {
   readonly protocols: ClassProtocols;
-  readonly state: ClassState;
+  readonly state: MarksState;
   readonly marker: GameMarker;
-  readonly archive: Shelves<ClassState>;
+  readonly archive: Shelves<MarksState>;
 }
 
 export async function loadWeek(classroom: Loading, scope: Scope): Promise<WeekInView> {

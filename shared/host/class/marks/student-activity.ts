@@ -1,5 +1,5 @@
 import { activityByStudent, type StudentActivity } from '#shared/class/marks/games/activity-by-person.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MarksState } from '#shared/class/marks/types.ts';
 import type { ClassGameEntry } from '#shared/class/meetings/rooms/games.ts';
 import { sightsIn } from '#shared/engine/room/parts/members.ts';
 import { roomAsOfGame } from '../../room/room-as-of-game.ts';
@@ -8,7 +8,7 @@ import type { ActivityDeps } from '../base/deps.ts';
 /** Keyed by session. The value is null for an unreadable game. Unfinished and deleted games are left out. */
 export async function activityByGame(
   deps: ActivityDeps,
-  state: ClassState,
+  state: MarksState,
   sessions: readonly string[],
 ): Promise<Readonly<Record<string, readonly StudentActivity[] | null>>> {
   const games: Record<string, readonly StudentActivity[] | null> = {};
@@ -22,7 +22,7 @@ export async function activityByGame(
 
 async function activityOfStudents(
   { protocols, store, clock, verdicts }: ActivityDeps,
-  { members }: ClassState,
+  { members }: MarksState,
   { session, room }: ClassGameEntry,
 ): Promise<readonly StudentActivity[] | null | 'on'> {
   const summary = await verdicts.summary(session);

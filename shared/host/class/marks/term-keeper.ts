@@ -3,7 +3,7 @@ import type { EarlierGrades } from '#shared/class/marks/term-marks.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import type { LegacyGrades } from '#shared/class/evidence/mark-pair.ts';
 import type { Student } from '#shared/class/base/people.ts';
-import type { ClassState, InternalClassCommand } from '#shared/class/whole/types.ts';
+import type { MarksState, MarksInternalCommand } from '#shared/class/marks/types.ts';
 import { hasUnstoredGrades } from '#shared/class/meetings/rooms/games.ts';
 import type { Refused } from '#shared/wire/refusal.ts';
 import { classStream } from '../../base/stream-names.ts';
@@ -16,6 +16,7 @@ import { isGuest, sittingOf } from '#shared/class/meetings/sittings.ts';
 import { homeworkGrade, legacyGradesOf } from './single-grades.ts';
 import type { MarksLog } from './types.ts';
 import type { OfType } from '#shared/class/base/part.ts';
+import type { PeopleInternalCommand } from '#shared/class/people/types.ts';
 
 export class TermTracker {
   readonly #log: MarksLog;
@@ -47,7 +48,7 @@ export class TermTracker {
   }
 
   /** When a sitting's section is corrected, readmits the students who were wrongly kept out, if they are still connected. */
-  readmit(before: ClassState): void {
+  readmit(before: MarksState): void {
     const { decided } = this.#log;
     if (decided.meeting !== before.meeting || sittingOf(decided).section === sittingOf(before).section) return;
     for (const student of decided.absent.keys()) {
@@ -106,7 +107,10 @@ export class TermTracker {
   }
 
   record(
-    record: OfType<InternalClassCommand, 'went-home' | 'legacy-graded' | 'colleague-set' | 'visited'>,
+    record: OfType<
+      PeopleInternalCommand | MarksInternalCommand,
+      'went-home' | 'legacy-graded' | 'colleague-set' | 'visited'
+    >,
   ): Promise<Refused | null> {
     return this.#log.record(record);
   }

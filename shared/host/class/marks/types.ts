@@ -1,5 +1,6 @@
 /** What the code for a class's marks is given by the whole. */
-import type { ClassEvent, ClassState, InternalClassCommand } from '#shared/class/whole/types.ts';
-import type { ShelvedLog } from '../evidence/shelves.ts';
+import type { MarksState, MarksInternalCommand, MarksEvent } from '#shared/class/marks/types.ts';
+import type { ClassLog } from '../base/log.ts';
+import type { PeopleInternalCommand } from '#shared/class/people/types.ts';
 
-export type MarksLog = ShelvedLog<ClassState, ClassEvent, InternalClassCommand>;
+export type MarksLog = ClassLog<MarksState, MarksEvent, PeopleInternalCommand | MarksInternalCommand>;

@@ -2,7 +2,7 @@
  * Stores the pictures of classes (ADR 43). Each is a one-line stream, whose names list the classes that reference it. A
  * class's album lists its pictures. A picture is deleted when the last class releases it.
  */
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MarksState } from '#shared/class/marks/types.ts';
 import type { UploadedPicture } from '#shared/class/base/pictures.ts';
 import { picturesIn } from '#shared/files/picture.ts';
 import { MEGABYTE } from '#shared/files/text-file.ts';
@@ -62,10 +62,10 @@ async function write(store: Store, picture: UploadedPicture): Promise<void> {
 }
 
 export class ClassPictures {
-  readonly #log: ClassLog<ClassState>;
+  readonly #log: ClassLog<MarksState>;
   readonly #deps: ClassDeps;
 
-  constructor(log: ClassLog<ClassState>, deps: ClassDeps) {
+  constructor(log: ClassLog<MarksState>, deps: ClassDeps) {
     this.#log = log;
     this.#deps = deps;
   }
@@ -131,7 +131,7 @@ export class ClassPictures {
 }
 
 /** Also scans the log, because students can look back at past meetings' votes, which are no longer in the state. */
-async function picturesInUse({ store, clock }: ClassDeps, state: ClassState): Promise<ReadonlySet<string>> {
+async function picturesInUse({ store, clock }: ClassDeps, state: MarksState): Promise<ReadonlySet<string>> {
   const used = new Set(picturesIn(packToLines(state)));
   const lines = (await store.read(classStream(state.code))).flatMap((chunk) => chunk.lines);
   await inSteps(lines, clock, (line) => {

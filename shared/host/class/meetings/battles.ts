@@ -1,6 +1,6 @@
 /** Runs a step of battles: it seats whoever is waiting, opens rooms as they are needed, and starts each room's next battle. */
 import { rulesLearnt } from '#shared/class/marks/battles-result.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MeetingsState } from '#shared/class/meetings/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
 import {
@@ -59,7 +59,7 @@ export class ClassBattles {
   }
 
   /** The class seats a room for its next battle first, and the room starts it once that is durable. */
-  async follow(room: Room, durable: ClassState): Promise<void> {
+  async follow(room: Room, durable: MeetingsState): Promise<void> {
     const { code, classControl, countdown } = room;
     const { decided } = this.#log;
     if (!startsBattles(durable, code) || !startsBattles(decided, code) || room.playing) return;
@@ -95,7 +95,7 @@ export class ClassBattles {
 }
 
 /** The rules that each of a room's students has learnt, by their token. Null unless the sitting tracks that. */
-function learntIn(state: ClassState, room: string): ReadonlyMap<string, readonly RuleId[]> | null {
+function learntIn(state: MeetingsState, room: string): ReadonlyMap<string, readonly RuleId[]> | null {
   if (!state.tracksRules) return null;
   const work = workIn(state.portfolio, { meeting: state.meeting });
   const students = [...state.students].filter(([, { place }]) => place?.room === room);

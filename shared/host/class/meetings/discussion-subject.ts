@@ -24,7 +24,7 @@ import { conceptsToCome, questionAgainst, refutedBefore } from '#shared/class/me
 import { sessionsIn } from '#shared/class/meetings/rooms/games.ts';
 import { memo } from '#shared/class/base/collections.ts';
 import { highlightedIn, type ShortlistEntry } from '#shared/class/meetings/discussion/discussion-views.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MeetingsState } from '#shared/class/meetings/types.ts';
 import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
 import type { Failure } from '#shared/engine/replay/diagnosis.ts';
 import { sightsIn } from '#shared/engine/room/parts/members.ts';
@@ -49,7 +49,7 @@ type Ranking = ReturnType<typeof pickBestMoments>;
 const MAX_EVENTS = 100_000;
 
 /** The best moment that the meeting hasn't discussed, for a client that has no shortlist. In a debrief, that is the next. */
-export async function bestSubject(deps: Deps, state: ClassState): Promise<SubjectToOpen> {
+export async function bestSubject(deps: Deps, state: MeetingsState): Promise<SubjectToOpen> {
   const [next] = await subjectsAt(deps, state, momentsToCome(state));
   if (next !== undefined) return withFootage(deps, state, next);
   const seed = seedOf(deps, state, state.discussions.length);
@@ -60,18 +60,22 @@ export async function bestSubject(deps: Deps, state: ClassState): Promise<Subjec
   return withPartners(deps, state, { question, origin });
 }
 
-export async function shortlistOf(deps: Deps, state: ClassState): Promise<readonly ShortlistEntry[]> {
+export async function shortlistOf(deps: Deps, state: MeetingsState): Promise<readonly ShortlistEntry[]> {
   return withGames(deps, state, await entriesOf(deps, state));
 }
 
 /** The entry that a debrief would have for this moment. Empty if the game is gone, or has no question about such a move. */
-export async function previewOf(deps: Deps, state: ClassState, moment: GameMoment): Promise<readonly ShortlistEntry[]> {
+export async function previewOf(
+  deps: Deps,
+  state: MeetingsState,
+  moment: GameMoment,
+): Promise<readonly ShortlistEntry[]> {
   const subjects = await subjectsAt(deps, state, [moment]);
   const entries = subjects.map((subject) => ({ ...subject, id: momentId(subject), game: null, asked: null }));
   return withGames(deps, state, entries);
 }
 
-function withGames(deps: Deps, state: ClassState, entries: readonly ShortlistEntry[]): Promise<ShortlistEntry[]> {
+function withGames(deps: Deps, state: MeetingsState, entries: readonly ShortlistEntry[]): Promise<ShortlistEntry[]> {
   return Promise.all(
     entries.map(async (entry) => {
       const game = await readGame(deps, state, entry.origin?.session);
@@ -84,13 +88,13 @@ function withGames(deps: Deps, state: ClassState, entries: readonly ShortlistEnt
 }
 
 /** The shortlist's highlighted entry, with the frames of its game's film and its table of rounds. */
-export async function highlightedSubject(deps: Deps, state: ClassState): Promise<SubjectToOpen> {
+export async function highlightedSubject(deps: Deps, state: MeetingsState): Promise<SubjectToOpen> {
   const entry = highlightedIn(await entriesOf(deps, state), highlightedMoment(state));
   if (entry === undefined) return bestSubject(deps, state);
   return entry.asked === null ? withFootage(deps, state, entry) : { resume: entry.asked.number };
 }
 
-async function withFootage(deps: Deps, state: ClassState, subject: Subject): Promise<SubjectToOpen> {
+async function withFootage(deps: Deps, state: MeetingsState, subject: Subject): Promise<SubjectToOpen> {
   const { question, origin } = await withPartners(deps, state, subject);
   const game = await readGame(deps, state, origin?.session);
   if (origin === null || game === null) return { question, origin };
@@ -103,7 +107,7 @@ async function withFootage(deps: Deps, state: ClassState, subject: Subject): Pro
 }
 
 /** A moment's question is the same in its preview and in every sitting. A moment that is gone, or makes no question, is left out. */
-async function subjectsAt(deps: Deps, state: ClassState, moments: readonly GameMoment[]): Promise<RankedSubject[]> {
+async function subjectsAt(deps: Deps, state: MeetingsState, moments: readonly GameMoment[]): Promise<RankedSubject[]> {
   const subjects: RankedSubject[] = [];
   for (const { session, seq, seat } of moments) {
     const sitting = sittingOfGame(state, session);
@@ -125,7 +129,7 @@ async function subjectsAt(deps: Deps, state: ClassState, moments: readonly GameM
 const RANKED = memo<Promise<readonly RankedSubject[]>>();
 
 /** The entries, without their games. This step's own questions don't affect the ranking, so the list is stable. */
-async function entriesOf(deps: Deps, state: ClassState): Promise<readonly ShortlistEntry[]> {
+async function entriesOf(deps: Deps, state: MeetingsState): Promise<readonly ShortlistEntry[]> {
   const own = discussionsOfStep(state);
   const earlier = discussionsOfMeeting(state).filter((one) => !own.includes(one));
   const seed = seedOf(deps, state, own[0] === undefined ? state.discussions.length : own[0].number - 1);
@@ -159,7 +163,7 @@ async function entriesOf(deps: Deps, state: ClassState): Promise<readonly Shortl
 }
 
 /** After a puzzle, puts first a question about the misconception that the puzzle refuted. */
-function withFollowUp(deps: Deps, state: ClassState, ranked: Ranking, seedFor: (name: string) => string): Ranking {
+function withFollowUp(deps: Deps, state: MeetingsState, ranked: Ranking, seedFor: (name: string) => string): Ranking {
   const protocol = meetingProtocol(deps.protocols, state);
   const belief = refutedBefore(protocol.outline, state);
   const question = belief === undefined ? undefined : questionAgainst(protocol, belief, seedFor);
@@ -169,13 +173,13 @@ function withFollowUp(deps: Deps, state: ClassState, ranked: Ranking, seedFor: (
 }
 
 /** Students never see the hash of the instructor's link, so they can't regenerate the question to find its answer. */
-function seedOf({ protocols }: Deps, state: ClassState, discussions: number): string {
+function seedOf({ protocols }: Deps, state: MeetingsState, discussions: number): string {
   return versionedSeed(meetingProtocol(protocols, state), `${state.link} ${discussions}`, state.plan.generator ?? 1);
 }
 
 async function search(
   deps: Deps,
-  state: ClassState,
+  state: MeetingsState,
   earlier: readonly Subject[],
   seedFor: (name: string) => string,
   fewest?: number,
@@ -203,7 +207,7 @@ export async function tryMoments(
 /** The moves in those of these games that are about this protocol. */
 export function candidatesIn(
   deps: ReadingGames,
-  state: ClassState,
+  state: MeetingsState,
   { outline }: PlayedProtocol,
   games: readonly ReadGame[],
 ): readonly CandidateMoment[] {
@@ -219,7 +223,7 @@ export function candidatesIn(
 
 async function candidatesOfMeeting(
   deps: Deps,
-  state: ClassState,
+  state: MeetingsState,
   protocol: PlayedProtocol,
 ): Promise<readonly CandidateMoment[]> {
   const { meeting } = state;
@@ -246,7 +250,7 @@ async function candidatesOfMeeting(
 }
 
 /** A record names one player for each seat, but a partner on that seat made the move too. */
-async function withPartners<S extends Subject>(deps: Deps, { played, members }: ClassState, subject: S): Promise<S> {
+async function withPartners<S extends Subject>(deps: Deps, { played, members }: MeetingsState, subject: S): Promise<S> {
   const { origin } = subject;
   const { game } = splitInstanceId(origin?.session ?? '');
   const room = played.find(({ session }) => session === game)?.room;

@@ -1,5 +1,5 @@
 /** Reads a class's finished games with their verdicts and players, for discussions and recaps. */
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MeetingsState } from '#shared/class/meetings/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { markingProtocolOf, playedIn, type PlayedProtocol } from '#shared/class/base/protocol.ts';
 import type { FinishedGame } from '#shared/class/meetings/discussion/candidate-moments.ts';
@@ -22,14 +22,18 @@ export interface ReadGame extends FinishedGame {
 export type StoppedMoves = FinishedGame['stopped'];
 
 /** The moves that the referee stopped, from a sitting's evidence. `state` must include its shelved work. */
-export function stoppedMovesIn({ portfolio }: ClassState, sitting: number): StoppedMoves {
+export function stoppedMovesIn({ portfolio }: MeetingsState, sitting: number): StoppedMoves {
   return [...workIn(portfolio, { meeting: sitting })].flatMap(([student, { evidence }]) =>
     evidence.flatMap(({ source }) => (source.kind === 'move' && source.stopped ? [{ student, source }] : [])),
   );
 }
 
 /** One damaged game must not hide the others. */
-export function logUnreadable({ log }: ReadingGames, { code }: ClassState, session: string): (error: unknown) => null {
+export function logUnreadable(
+  { log }: ReadingGames,
+  { code }: MeetingsState,
+  session: string,
+): (error: unknown) => null {
   return (error) => {
     log.error({ error, class: code, session }, 'failed to read a game of a class');
     return null;
@@ -37,7 +41,11 @@ export function logUnreadable({ log }: ReadingGames, { code }: ClassState, sessi
 }
 
 /** Null if the game is gone or damaged, or still running, because its letters are still secret. */
-export async function readWholeGame(deps: ReadingGames, state: ClassState, session: string): Promise<ReadGame | null> {
+export async function readWholeGame(
+  deps: ReadingGames,
+  state: MeetingsState,
+  session: string,
+): Promise<ReadGame | null> {
   const { protocols, clock, verdicts } = deps;
   const room = findClassGame(state, session)?.room;
   try {
@@ -81,7 +89,7 @@ export function partsOf({ protocols }: ReadingGames, whole: ReadGame, stopped: S
 
 export async function readParts(
   deps: ReadingGames,
-  state: ClassState,
+  state: MeetingsState,
   session: string,
   stopped: StoppedMoves = [],
 ): Promise<readonly ReadGame[]> {
@@ -92,7 +100,7 @@ export async function readParts(
 /** `id` names a session, or one of its instances. */
 export async function readGame(
   deps: ReadingGames,
-  state: ClassState,
+  state: MeetingsState,
   id: string | undefined,
   stopped: StoppedMoves = [],
 ): Promise<ReadGame | null> {

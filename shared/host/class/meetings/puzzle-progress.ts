@@ -6,7 +6,7 @@ import { workIn } from '#shared/class/evidence/evidence.ts';
 import type { Student } from '#shared/class/base/people.ts';
 import type { AttemptChanges, PuzzleAttempt, PuzzleReport } from '#shared/class/meetings/steps/puzzle-attempts.ts';
 import { currentWarmUp, openPuzzle, warmUpActivity } from '#shared/class/meetings/steps/warm-up.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MeetingsState } from '#shared/class/meetings/types.ts';
 import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
 import { isAttempt } from '#shared/learning/puzzles/puzzles.ts';
 import { isSameJson } from '#shared/wire/json-patch.ts';
@@ -39,7 +39,7 @@ export class PuzzleProgress {
   }
 
   /** Records a report. False unless the student is in the meeting, and the moves are legal in its open puzzle. */
-  report(state: ClassState, student: Student, report: PuzzleReport): boolean {
+  report(state: MeetingsState, student: Student, report: PuzzleReport): boolean {
     const { puzzle, moves, lost } = report;
     if (puzzle !== this.#follow(state) || !state.students.has(student)) return false;
     if (moves.length > 0 && !isAttempt(this.#deps.protocols, puzzle, moves)) return false;
@@ -56,7 +56,7 @@ export class PuzzleProgress {
   }
 
   /** The attempts that have changed since that revision. An unknown revision gets them all. */
-  changes(state: ClassState, since = 0): AttemptChanges {
+  changes(state: MeetingsState, since = 0): AttemptChanges {
     const known = since > this.#revision ? 0 : since;
     const revision = (this.#revision += 1);
     const students = this.#follow(state) === null ? [] : [...state.students.keys()];
@@ -71,7 +71,7 @@ export class PuzzleProgress {
   }
 
   /** Returns the open puzzle, and forgets the reports about any other. */
-  #follow(state: ClassState): string | null {
+  #follow(state: MeetingsState): string | null {
     const puzzle = openPuzzle(meetingProtocol(this.#deps.protocols, state).outline, state);
     const subject = `${state.meeting} ${puzzle}`;
     if (puzzle !== null && subject !== this.#subject) {
@@ -82,7 +82,7 @@ export class PuzzleProgress {
     return puzzle;
   }
 
-  #attemptOf(state: ClassState, student: Student): PuzzleAttempt {
+  #attemptOf(state: MeetingsState, student: Student): PuzzleAttempt {
     const progress = this.#reports.get(student);
     const who = { student, ...(progress?.hinted === true && { hinted: true }) };
     const solution = currentWarmUp(state).solutions.get(student);

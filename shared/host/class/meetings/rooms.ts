@@ -4,7 +4,7 @@ import { isAnswerSecret } from '#shared/class/meetings/discussion/open-discussio
 import type { Student } from '#shared/class/base/people.ts';
 import { decideNextNight, isOnCampaign, startsNights } from '#shared/class/meetings/steps/nights.ts';
 import { areGamesPaused } from '#shared/class/meetings/agenda/agenda.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MeetingsState } from '#shared/class/meetings/types.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { isNight } from '#shared/engine/game/mode.ts';
 import type { Room } from '../../room/room.ts';
@@ -28,7 +28,7 @@ const NOBODY = '';
 /** Milliseconds for the last orders, if a game is still running when the class moves on. */
 export const CLASS_LAST_ORDERS_MS = 30_000;
 
-export function settingsFor(outline: Outline, state: ClassState, room: string): RoomSettings {
+export function settingsFor(outline: Outline, state: MeetingsState, room: string): RoomSettings {
   return settingsIn(outline, state.settings.room, placesOf(state).byRoom.get(room) ?? [], room);
 }
 
@@ -97,7 +97,7 @@ export class ClassRooms {
   }
 
   /** Reconciles the rooms that a change concerns with the durable state of the class. `before` is the previous state. */
-  async settleAll(before: ClassState): Promise<void> {
+  async settleAll(before: MeetingsState): Promise<void> {
     const { state } = this.#log;
     const concerned = [...new Set([...before.rooms, ...state.rooms])].filter(
       (code) => this.unreadable.has(code) || this.#concerns(code, before, state),
@@ -161,7 +161,7 @@ export class ClassRooms {
   }
 
   /** Most changes are answers and votes, which concern no room. */
-  #concerns(room: string, before: ClassState, after: ClassState): boolean {
+  #concerns(room: string, before: MeetingsState, after: MeetingsState): boolean {
     const inputs = this.#inputsOf(before, room);
     return (
       this.#inputsOf(after, room).some((input, i) => input !== inputs[i]) ||
@@ -171,13 +171,13 @@ export class ClassRooms {
   }
 
   /** Everything that `settle` reads from the class's state, apart from a room's students. */
-  #inputsOf(state: ClassState, room: string): readonly unknown[] {
+  #inputsOf(state: MeetingsState, room: string): readonly unknown[] {
     const { link, settings, plan, round, rooms, missions, battles } = state;
     return [link, settings, plan, round, rooms, isAnswerSecret(state), missions.get(room), battles?.get(room)];
   }
 
   /** Starts and ends the room's games as the current step requires. */
-  async #followStep(room: Room, state: ClassState): Promise<void> {
+  async #followStep(room: Room, state: MeetingsState): Promise<void> {
     const { decided } = this.#log;
     const { classControl } = room;
     const isOver = classControl.isInSeries
@@ -194,7 +194,7 @@ export class ClassRooms {
   }
 
   /** The class seats a room for its next night first, and the room starts it once that is durable. */
-  async #followMissions(room: Room, state: ClassState): Promise<void> {
+  async #followMissions(room: Room, state: MeetingsState): Promise<void> {
     const { code, classControl } = room;
     const { decided } = this.#log;
     const { outline } = meetingProtocol(this.#deps.protocols, decided);
@@ -215,7 +215,7 @@ export class ClassRooms {
   }
 
   /** A round's game starts with its agenda step and ends at a later one. A manually started game continues. */
-  async #followPlan(room: Room, state: ClassState): Promise<void> {
+  async #followPlan(room: Room, state: MeetingsState): Promise<void> {
     const { plan, played, round } = state;
     const { since } = plan;
     const last = played.findLast((one) => one.room === room.code);

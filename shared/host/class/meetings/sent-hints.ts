@@ -1,6 +1,6 @@
 /** The hints that instructors have sent. They are held only in memory, so they can't affect a mark. */
 import type { Student } from '#shared/class/base/people.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { MeetingsState } from '#shared/class/meetings/types.ts';
 import type { StudentOfClass, StudentView } from '#shared/wire/class-view.ts';
 
 interface Hint {
@@ -20,7 +20,7 @@ export class SentHints {
   readonly #latest = new Map<Student, SentHint>();
 
   /** `now` is in milliseconds since 1970, so that a restarted server doesn't reuse an id. */
-  send(state: ClassState, student: Student, hint: Hint, now: number): void {
+  send(state: MeetingsState, student: Student, hint: Hint, now: number): void {
     const id = Math.max(Math.floor(now), (this.#latest.get(student)?.id ?? 0) + 1);
     this.#latest.set(student, { ...hint, id, occasion: occasionOf(state, student) });
   }
@@ -31,7 +31,7 @@ export class SentHints {
     if (hint !== undefined) this.#latest.set(student, { ...hint, wasWarned: true });
   }
 
-  fieldFor(state: ClassState, student: Student): Pick<StudentView, 'hint' | 'hintNote' | 'hintNoteOnly'> {
+  fieldFor(state: MeetingsState, student: Student): Pick<StudentView, 'hint' | 'hintNote' | 'hintNoteOnly'> {
     const hint = this.#current(state, student);
     if (hint === undefined) return {};
     return {
@@ -41,7 +41,7 @@ export class SentHints {
     };
   }
 
-  reportOn(state: ClassState, student: Student): Pick<StudentOfClass, 'hinted' | 'hintedAfter' | 'warnedSinceHint'> {
+  reportOn(state: MeetingsState, student: Student): Pick<StudentOfClass, 'hinted' | 'hintedAfter' | 'warnedSinceHint'> {
     const hint = this.#current(state, student);
     if (hint === undefined) return {};
     return {
@@ -52,14 +52,14 @@ export class SentHints {
   }
 
   /** A hint lasts while the student stays at the same step, seat and game. */
-  #current(state: ClassState, student: Student): SentHint | undefined {
+  #current(state: MeetingsState, student: Student): SentHint | undefined {
     const hint = this.#latest.get(student);
     // Most students have no hint, and checking whether one still applies means searching the class's games.
     return hint !== undefined && hint.occasion === occasionOf(state, student) ? hint : undefined;
   }
 }
 
-function occasionOf({ meeting, plan, students, played }: ClassState, student: Student): string {
+function occasionOf({ meeting, plan, students, played }: MeetingsState, student: Student): string {
   const place = students.get(student)?.place;
   const game = place && played.findLast(({ room }) => room === place.room);
   return [meeting, plan.at, place?.seat, game?.session].join(' ');

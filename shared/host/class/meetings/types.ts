@@ -1,9 +1,9 @@
 /** What the code for a class's meetings is given by the whole. */
-import type { ClassEvent, ClassState, InternalClassCommand } from '#shared/class/whole/types.ts';
+import type { MeetingsState, MeetingsInternalCommand, MeetingsEvent } from '#shared/class/meetings/types.ts';
 import type { Room } from '../../room/room.ts';
-import type { ShelvedLog } from '../evidence/shelves.ts';
+import type { ClassLog } from '../base/log.ts';
 
-export type MeetingsLog = ShelvedLog<ClassState, ClassEvent, InternalClassCommand>;
+export type MeetingsLog = ClassLog<MeetingsState, MeetingsEvent, MeetingsInternalCommand>;
 
 /** What it needs of higher subjects. */
 export interface MeetingsHooks {

@@ -2,7 +2,7 @@
  * Carries out the changes to students' records that also concern the log or the rooms. The log is always
  * written first, so a crash in between never leaves access that the instructor has withdrawn.
  */
-import type { InternalClassCommand, ClassState } from '#shared/class/whole/types.ts';
+import type { PeopleInternalCommand, PeopleState, PeopleEvent } from '#shared/class/people/types.ts';
 import type { RecordId, Student } from '#shared/class/base/people.ts';
 import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
 import { rosterEffect } from '#shared/class/people/roster/roster-effect.ts';
@@ -30,17 +30,21 @@ import {
   separatePseudonym,
   withWorkMoved,
 } from '#shared/class/people/records/merges.ts';
-import type { PeopleLog, PeopleHooks } from './types.ts';
+import type { PeopleHooks } from './types.ts';
+import type { ClassLog } from '../base/log.ts';
+
+type EnrolmentLog<Command> = ClassLog<PeopleState, PeopleEvent, PeopleInternalCommand | Command>;
 
 export type Edit = (register: Register) => Register;
 
-export class Enrolment {
-  readonly #log: PeopleLog;
+/** `Command`: the commands of higher subjects that an edit may log first. */
+export class Enrolment<Command = never> {
+  readonly #log: EnrolmentLog<Command>;
   readonly #names: ClassNames;
   readonly #hooks: PeopleHooks;
   readonly #deps: ClassDeps;
 
-  constructor(log: PeopleLog, names: ClassNames, hooks: PeopleHooks, deps: ClassDeps) {
+  constructor(log: EnrolmentLog<Command>, names: ClassNames, hooks: PeopleHooks, deps: ClassDeps) {
     this.#log = log;
     this.#names = names;
     this.#hooks = hooks;
@@ -184,7 +188,7 @@ export class Enrolment {
   }
 
   /** Replaces the tokens with which these students arrived. Each new value differs, so that their rooms dismiss every device. */
-  #revoke(pseudonyms: readonly string[]): readonly InternalClassCommand[] {
+  #revoke(pseudonyms: readonly string[]): readonly PeopleInternalCommand[] {
     return pseudonyms
       .filter((who) => isStudent(this.#log.decided, who))
       .map((student) => ({ type: 'rekey', student, token: REVOKED + this.#deps.ids.session() }));
@@ -207,8 +211,8 @@ export class Enrolment {
 
   /** An edit that may be refused. Edits are queued, so it is decided again on the register that it finally meets. */
   async tryEdit(
-    decide: (enrolled: Enrolled<ClassState>) => Register | WireRefusal,
-    ...first: readonly InternalClassCommand[]
+    decide: (enrolled: Enrolled) => Register | WireRefusal,
+    ...first: readonly PeopleInternalCommand[]
   ): Promise<Refused | null> {
     let refusal = null as Refused | null;
     const edit: Edit = (register) => {
@@ -222,7 +226,7 @@ export class Enrolment {
   }
 
   /** Every edit writes to the log, which counts as use and reveals if another server has taken the class over. */
-  async edit(edit: Edit, ...first: readonly InternalClassCommand[]): Promise<Refused | null> {
+  async edit(edit: Edit, ...first: readonly (PeopleInternalCommand | Command)[]): Promise<Refused | null> {
     const before = this.#names.register;
     const commands = [...first, ...this.#revocations(before, edit(before))];
     const refusal = await this.#record(commands.length > 0 ? commands : [{ type: 'visited' }]);
@@ -232,7 +236,7 @@ export class Enrolment {
     return this.#record(this.#revocations(before, this.#names.register));
   }
 
-  async #record(commands: readonly InternalClassCommand[]): Promise<Refused | null> {
+  async #record(commands: readonly (PeopleInternalCommand | Command)[]): Promise<Refused | null> {
     for (const command of commands) {
       const refusal = await this.#log.record(command);
       if (refusal !== null) return refusal;
@@ -241,7 +245,7 @@ export class Enrolment {
   }
 
   /** Signs out everyone whose token is a link that will no longer be their own. */
-  #revocations(before: Register, next: Register): readonly InternalClassCommand[] {
+  #revocations(before: Register, next: Register): readonly PeopleInternalCommand[] {
     const { decided } = this.#log;
     const isSame = (one: Register, id: RecordId, student: Student): boolean =>
       one.stored.get(id)?.link === before.stored.get(id)?.link && recordOf(one, id) === recordOf(one, student);

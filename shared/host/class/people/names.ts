@@ -14,7 +14,7 @@ import {
 } from '#shared/class/people/records/records.ts';
 import type { Person, RecordId } from '#shared/class/base/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '#shared/class/people/roster/roster.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { PeopleState } from '#shared/class/people/types.ts';
 import { registerFromRows, rowsOfRegister } from '#shared/class/people/records/stored-records.ts';
 import { isNamesake, uniqueName } from '#shared/engine/room/names.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
@@ -123,7 +123,9 @@ export class ClassNames {
   }
 
   /** What devices are looked up in. With `decided`, it includes the arrivals that are still being stored. */
-  enrolled(state = this.#log.state): Enrolled<ClassState> {
+  enrolled(): Enrolled;
+  enrolled<State extends PeopleState>(state: State): Enrolled<State>;
+  enrolled(state = this.#log.state): Enrolled {
     return { state, register: this.#register, tokenHash: this.#deps.ids.tokenHash };
   }
 
@@ -284,6 +286,6 @@ export class ClassNames {
   }
 }
 
-export function pseudonymsIn(state: ClassState, inHomework: ReadonlySet<Person>): readonly string[] {
+export function pseudonymsIn(state: PeopleState, inHomework: ReadonlySet<Person>): readonly string[] {
   return [...state.students.keys(), ...state.absent.keys(), ...state.left.keys(), ...inHomework];
 }

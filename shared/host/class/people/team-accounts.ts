@@ -3,7 +3,7 @@
  * revokes with their link. The rows here only point to that token, so a row without its token has no effect.
  */
 import { OWNER, type Teacher, type TeacherId } from '#shared/class/people/team.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { PeopleState } from '#shared/class/people/types.ts';
 import { teacherByToken } from '#shared/class/people/students.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
@@ -39,7 +39,7 @@ export class TeamAccounts {
   }
 
   /** Has no effect if this person is tied to this member already. `seen`: a state in which the sender was that member. */
-  tie(id: TeacherId, tie: AccountTie, seen: ClassState): Promise<Refused | null> {
+  tie(id: TeacherId, tie: AccountTie, seen: PeopleState): Promise<Refused | null> {
     const { code } = this.#log;
     return this.#inTurn(async () => {
       if ((await this.ties()).some(({ teacher, person }) => teacher.id === id && person === tie.person)) return null;
@@ -62,7 +62,7 @@ export class TeamAccounts {
   }
 }
 
-function linkOf({ link, team }: ClassState, id: TeacherId): string | undefined {
+function linkOf({ link, team }: PeopleState, id: TeacherId): string | undefined {
   return id === OWNER.id ? link : team?.find((one) => one.id === id && !one.revoked)?.link;
 }
 

@@ -1,5 +1,5 @@
 /** The teaching team of a running class: who is in it, and the owner's changes to it. */
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { PeopleState } from '#shared/class/people/types.ts';
 import { MAX_COLLEAGUES, OWNER, type Colleague, type Teacher, type TeacherId } from '#shared/class/people/team.ts';
 import { studentByToken, teacherByToken } from '#shared/class/people/students.ts';
 import { sameName, tidyName } from '#shared/engine/room/names.ts';
@@ -34,7 +34,7 @@ export class Team {
   }
 
   /** Closes the class and its rooms to those whose access has just been withdrawn. */
-  follow(before: ClassState): void {
+  follow(before: PeopleState): void {
     const { state } = this.#log;
     const isSameOwner = state.link === before.link && state.addedLinks === before.addedLinks;
     if (isSameOwner && state.team === undefined) return;

@@ -1,11 +1,11 @@
 /** What the code for a class's people is given by the whole. */
-import type { ClassEvent, ClassState, InternalClassCommand } from '#shared/class/whole/types.ts';
+import type { PeopleState, PeopleInternalCommand, PeopleEvent } from '#shared/class/people/types.ts';
 import type { Joined, Person } from '#shared/class/base/people.ts';
 import type { StudentRecord } from '#shared/class/people/records/records.ts';
 import type { ClassLog } from '../base/log.ts';
 import type { WorkLookup } from '#shared/class/people/devices/newcomers.ts';
 
-export type PeopleLog = ClassLog<ClassState, ClassEvent, InternalClassCommand>;
+export type PeopleLog = ClassLog<PeopleState, PeopleEvent, PeopleInternalCommand>;
 
 /** What it needs of higher subjects. */
 export interface PeopleHooks {

@@ -4,7 +4,7 @@
  */
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import { standingsOf } from '#shared/class/evidence/standing.ts';
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { RecapState } from '#shared/class/recap/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';
 import { digestOfGame, type GameDigest } from '#shared/class/recap/game-digest.ts';
@@ -31,7 +31,7 @@ import {
 import type { GameMarker } from '../marks/game-marker.ts';
 import { digestsStream } from '../../base/stream-names.ts';
 import { readCache, writeCache } from '../base/caches.ts';
-import type { MarksLog } from '../marks/types.ts';
+import type { ClassLog } from '../base/log.ts';
 
 /** So that the judge has the next game while the last is digested. */
 const READ_AT_ONCE = 4;
@@ -46,7 +46,7 @@ interface Digests {
 const NO_DIGESTS: Digests = { games: new Map(), moments: [] };
 
 export class Recaps {
-  readonly #log: MarksLog;
+  readonly #log: ClassLog<RecapState>;
   readonly #marker: GameMarker;
   readonly #cacheVersion: string;
   readonly #deps: ClassDeps;
@@ -55,7 +55,7 @@ export class Recaps {
   /** The current sitting's digests, which aren't stored while games are added to them. */
   #current = NO_DIGESTS;
 
-  constructor(log: MarksLog, marker: GameMarker, cacheVersion: string, deps: ClassDeps) {
+  constructor(log: ClassLog<RecapState>, marker: GameMarker, cacheVersion: string, deps: ClassDeps) {
     this.#log = log;
     this.#marker = marker;
     this.#cacheVersion = cacheVersion;
@@ -66,7 +66,7 @@ export class Recaps {
   async gather(
     sitting: number,
     seesGame: (session: string) => boolean,
-  ): Promise<Digests & { readonly state: ClassState }> {
+  ): Promise<Digests & { readonly state: RecapState }> {
     const all = await this.#digestsOf(sitting);
     const games = new Map([...all.games].filter(([session]) => seesGame(session)));
     const moments = games.size === all.games.size ? all.moments : await this.#momentsIn(sitting, games);

@@ -1,5 +1,5 @@
 /** Builds the recap that one member of the teaching team may see. */
-import type { ClassState } from '#shared/class/whole/types.ts';
+import type { RecapState } from '#shared/class/recap/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { recordsIn, nameIn } from '#shared/class/people/records/records.ts';
 import type { RecordId, Student } from '#shared/class/base/people.ts';
@@ -18,7 +18,7 @@ import type { TeamAccess } from '../meetings/team-access.ts';
 
 interface ViewedClass {
   readonly protocols: Outlined;
-  readonly state: ClassState;
+  readonly state: RecapState;
   readonly names: ClassNames;
   readonly access: TeamAccess;
   readonly recaps: Recaps;
@@ -107,13 +107,13 @@ function withRecords(digest: GameDigest, recordOf: RecordOf): GameDigest {
   };
 }
 
-function whoCame(state: ClassState, sitting: number): readonly Student[] {
+function whoCame(state: RecapState, sitting: number): readonly Student[] {
   const present = sitting === state.meeting ? state.students.keys() : (state.term.ended[sitting - 1]?.unmarked ?? []);
   return [...workIn(state.portfolio, { meeting: sitting }).keys(), ...present];
 }
 
 /** A game of the current sitting that has no digest is still being played, so it isn't missing. */
-function countMissing(state: ClassState, sitting: number, shown: readonly RecapGame[]): number {
+function countMissing(state: RecapState, sitting: number, shown: readonly RecapGame[]): number {
   const { played, expired, marking } = state;
   const counted = played.filter(({ gone }) => gone || sitting < state.meeting);
   const scopes = [

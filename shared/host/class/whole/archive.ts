@@ -26,7 +26,7 @@ import {
   type StoredShelf,
 } from './snapshots.ts';
 import { storedScopes } from '#shared/class/meetings/sittings.ts';
-import type { Shelves } from '../evidence/shelves.ts';
+import type { Shelves } from '../base/log.ts';
 
 /**
  * A snapshot is taken once the log since the last one has `least` characters, and `share` of that snapshot's size. The

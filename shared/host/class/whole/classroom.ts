@@ -90,7 +90,7 @@ export class Classroom implements RegistryItem {
   readonly recaps: Recaps;
   readonly names: ClassNames;
   readonly reasons: ClassReasons;
-  readonly enrolment: Enrolment;
+  readonly enrolment: Enrolment<InternalClassCommand>;
   readonly uploads: GradebookUploads;
   readonly team: Team;
   readonly access: TeamAccess;
@@ -150,7 +150,7 @@ export class Classroom implements RegistryItem {
     this.reasons = new ClassReasons(log, presence, deps, past.reasons);
     this.#rooms = new ClassRooms(log, this.names, presence, hooks, deps);
     this.puzzle = new PuzzleProgress(deps);
-    this.enrolment = new Enrolment(log, this.names, hooks, deps);
+    this.enrolment = new Enrolment<InternalClassCommand>(log, this.names, hooks, deps);
     this.marker = new GameMarker(log, presence.history, deps);
     this.term = new TermTracker(log, presence, this.marker, this.names, deps);
     const { names, term, marker, enrolment } = this;

@@ -26,7 +26,7 @@ import type { ClassLog } from '../base/log.ts';
 
 interface Listeners {
   readonly history: () => ConnectionHistory;
-  readonly decide: (command: InternalClassCommand) => HostClassDecision;
+  readonly decide: (command: InternalClassCommand) => ClassDecision;
   /** Called after a change has become durable. */
   readonly changed: (before: ClassState) => void;
   /** Another writer has appended to the log. */

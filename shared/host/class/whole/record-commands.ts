@@ -28,7 +28,7 @@ import type { Enrolment, Edit } from '../people/enrolment.ts';
 interface Parts {
   readonly log: WholeLog;
   readonly names: ClassNames;
-  readonly enrolment: Enrolment;
+  readonly enrolment: Enrolment<InternalClassCommand>;
   readonly adjustments: MarkAdjustments;
   readonly devices: DeviceCommands;
 }
@@ -36,7 +36,7 @@ interface Parts {
 export class RecordCommands {
   readonly #log: WholeLog;
   readonly #names: ClassNames;
-  readonly #enrolment: Enrolment;
+  readonly #enrolment: Enrolment<InternalClassCommand>;
   readonly #adjustments: MarkAdjustments;
   readonly #devices: DeviceCommands;
 
