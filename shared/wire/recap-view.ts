@@ -5,7 +5,7 @@ import type { Chronicle } from '../class/recap/types.ts';
 import type { GameDigest } from '../class/recap/game-digest.ts';
 import type { TaughtStep } from '../class/recap/taught-steps.ts';
 import type { WorthShowing } from '../class/recap/worth-showing.ts';
-import type { ClassGameEntry } from '../class/meetings/rooms/games.ts';
+import type { ClassGameEntry } from '../class/meetings/rooms/types.ts';
 
 export interface RecapGame extends GameDigest, Pick<ClassGameEntry, 'session' | 'at' | 'battle' | 'night'> {
   /** The number of its room. */

@@ -6,11 +6,6 @@ import path from 'node:path';
 const ts = createRequire(import.meta.url)('typescript') as typeof import('typescript');
 
 const ROOT = path.join(import.meta.dirname, '../..');
-/** Each part of a class adds members to the class's types from its own file. */
-const AUGMENTATIONS = ts.sys
-  .readDirectory(path.join(ROOT, 'shared/class'), ['.ts'])
-  .filter((file) => ts.sys.readFile(file)?.includes('\ndeclare module '));
-
 const OPTIONS = { lib: ['lib.es5.d.ts'], types: [], strict: true, module: ts.ModuleKind.Preserve };
 const disk = ts.createCompilerHost(OPTIONS);
 const parsed = new Map<string, ReturnType<typeof disk.getSourceFile>>();
@@ -40,11 +35,7 @@ export function fieldsOf(file: string, name: string): readonly string[] {
 
 function declaredIn(file: string, name: string) {
   const entry = path.join(ROOT, file);
-  const hasClass = ts
-    .createProgram([entry], OPTIONS, host)
-    .getSourceFile(path.join(ROOT, 'shared/class/base/class.ts'));
-  const added = hasClass ? AUGMENTATIONS : [];
-  const program = ts.createProgram([entry, ...added], OPTIONS, host);
+  const program = ts.createProgram([entry], OPTIONS, host);
   const checker = program.getTypeChecker();
   const source = program.getSourceFile(entry);
   const symbol = source && checker.tryGetMemberInModuleExports(name, checker.getSymbolAtLocation(source));

@@ -27,6 +27,8 @@ test.each([
   ['client/class/steps', 'client/class/dashboard/agenda'],
   ['server', 'test'],
   ['shared/class/meetings', 'shared/class/homework'],
+  ['shared/class/recap', 'shared/class/material'],
+  ['shared/host/class/people', 'shared/class/marks'],
   ['shared/protocols/paxos/judge', 'shared/protocols/paxos/account'],
 ])('%s may not import %s', (from, to) => {
   expect(faultOf(from, to)).toContain('is not above');

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix as path } from 'node:path';
 import manifest from '../../package.json' with { type: 'json' };
-import { ENTRY_POINTS, LAB_USERS, LAYERS } from './layers.js';
+import { ENTRY_POINTS, LAB_USERS, LAYERS, SUBJECTS } from './layers.js';
 import { ROOT } from '../command.ts';
 
 export type Import = readonly [from: string, to: string];
@@ -38,11 +38,25 @@ function againstLayers([from, to]: Import): string | undefined {
   const names = [own[depth], other[depth]];
   const order = (LAYERS as Record<string, string>)[own.slice(0, depth).join('/') || '.'];
   if (order === undefined || names.some((name) => [undefined, '.'].includes(name))) return undefined;
+  return againstOrder(order, names);
+}
+
+function againstOrder(order: string, names: readonly (string | undefined)[]): string | undefined {
   const [above = -1, below = -1] = names.map((name = '') =>
     order.split(' < ').findIndex((layer) => layer === '*' || layer.split(' ').includes(name)),
   );
   if (above < 0 || below < 0) return `Add ${names[above < 0 ? 0 : 1]} to layers.js.`;
   return above > below ? undefined : `In layers.js, ${names[0]} is not above ${names[1]}.`;
+}
+
+/** The host's subjects keep their order towards the core's too. */
+function againstSubjects(files: Import): string | undefined {
+  const [own, other] = files.map((file) => /^shared\/(?:host\/)?class\/(\w+)\//.exec(file)?.[1]);
+  return own === undefined || other === undefined || own === other ? undefined : againstOrder(SUBJECTS, [own, other]);
+}
+
+function outsideSubjects([from]: Import): string | undefined {
+  return /^shared\/class\/[^/]+$/.test(from) ? 'Move the file into the folder of its subject.' : undefined;
 }
 
 function intoProtocol([from, to]: Import): string | undefined {
@@ -75,7 +89,9 @@ const hasOwnFolder = (file: string): boolean => /^(client|server)\//.test(file) 
 export function faultsIn(imports: readonly Import[]): readonly string[] {
   const say = ([from, to]: Import, why: string | undefined): string[] =>
     why === undefined ? [] : [`${from} imports ${to}. ${why}`];
-  const wrongWay = imports.flatMap((one) => say(one, intoProtocol(one) ?? againstLayers(one)));
+  const wrongWay = imports.flatMap((one) =>
+    say(one, intoProtocol(one) ?? againstLayers(one) ?? againstSubjects(one) ?? outsideSubjects(one)),
+  );
   // One import against the layers can put a thousand others into a circle, which would bury it.
   if (wrongWay.length > 0) return wrongWay;
   const betweenFolders = imports.filter((files) => files.every(hasOwnFolder));

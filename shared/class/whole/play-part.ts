@@ -5,7 +5,7 @@ import { adoptTickets } from '../meetings/participation/marking-rules.ts';
 import { withAttempt } from '../homework/assignments.ts';
 import { withGame } from '../evidence/portfolio.ts';
 import type { Scope } from '../base/activities.ts';
-import type { ClassGameEntry } from '../meetings/rooms/games.ts';
+import type { ClassGameEntry } from '../meetings/rooms/types.ts';
 import { rulesOf } from '../meetings/steps/table.ts';
 import { agendaStepAt, gamesAt } from '../meetings/agenda/agenda.ts';
 import { playActivity } from '../meetings/participation/turnout.ts';

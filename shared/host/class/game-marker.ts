@@ -10,7 +10,7 @@ import { isGradedByTicket, timeSince } from '../../class/meetings/sittings.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import { isNight, modeOf } from '../../engine/game/mode.ts';
 import { readRecord } from '../../engine/judge/judge.ts';
-import type { ClassGameEntry } from '../../class/meetings/rooms/games.ts';
+import type { ClassGameEntry } from '../../class/meetings/rooms/types.ts';
 import { hasActed } from '../../learning/lessons/decisions.ts';
 import { lessonOf } from '../../class/homework/assignments.ts';
 import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';

@@ -1,7 +1,7 @@
 /** What the teaching team sees in a replay, beyond the game's record. */
 import { blockedMoves } from '../../class/marks/games/blocked-moves.ts';
 import type { ClassState } from '../../class/whole/types.ts';
-import type { ClassGameEntry } from '../../class/meetings/rooms/games.ts';
+import type { ClassGameEntry } from '../../class/meetings/rooms/types.ts';
 import { isPlayed } from '../../class/base/protocol.ts';
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
 import { readRecord } from '../../engine/judge/judge.ts';

@@ -1,6 +1,6 @@
 import { activityByStudent, type StudentActivity } from '../../class/marks/games/activity-by-person.ts';
 import type { ClassState } from '../../class/whole/types.ts';
-import type { ClassGameEntry } from '../../class/meetings/rooms/games.ts';
+import type { ClassGameEntry } from '../../class/meetings/rooms/types.ts';
 import { sightsIn } from '../../engine/room/parts/members.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ActivityDeps } from './deps.ts';

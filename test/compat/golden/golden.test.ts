@@ -20,8 +20,9 @@ import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { withEvent } from '../../support/class-state.ts';
-import { unionMembers } from '../../support/union-members.ts';
+import { unionMembers, fieldsOf } from '../../support/union-members.ts';
 import { parseLesson } from '#shared/protocols/paxos/lessons/files/parse.ts';
+import { PARTS_BY_SUBJECT } from '#shared/class/whole/parts.ts';
 
 const ROOMS = ['room', 'attempt', 'campaign', 'mission', 'aided', 'series', 'match', 'versions'];
 const EARLY_CLASSES = ['class', 'term'];
@@ -74,6 +75,29 @@ test.each(EARLY_CLASSES)('the log of a class still loads: %s', async (name) => {
 
 test.each(CLASSES)('the log of a class with newer features still loads: %s', async (name) => {
   await expectClass(name, eventsOf<ClassEvent>(name).reduce(withEvent, NO_CLASS));
+});
+
+/** The compiler accepts a higher subject's field in a handler's result, and of two parts that write one field, the last would win. */
+test('an event changes each field of a class once, and only from a subject that can see it', () => {
+  const STATES = { material: 'marks', whole: 'recap' };
+  const parts = Object.entries(PARTS_BY_SUBJECT).flatMap(([subject, own]) => {
+    const name = STATES[subject] ?? subject;
+    const seen = fieldsOf(`shared/class/${name}/types.ts`, `${name[0].toUpperCase()}${name.slice(1)}State`);
+    return own.map(({ events, follows }) => ({ folds: { ...events, ...follows }, seen }));
+  });
+  for (const name of [...EARLY_CLASSES, ...CLASSES]) {
+    let state = NO_CLASS;
+    for (const event of eventsOf<ClassEvent>(name)) {
+      const changed = parts.flatMap(({ folds, seen }) => {
+        const changes = Object.entries(folds[event.type]?.(state, event, PROTOCOLS) ?? {});
+        const fields = changes.filter(([field, value]) => value !== state[field]).map(([field]) => field);
+        expect(seen, event.type).toEqual(expect.arrayContaining(fields));
+        return fields;
+      });
+      expect(changed, event.type).toEqual([...new Set(changed)]);
+      state = withEvent(state, event);
+    }
+  }
 });
 
 test.each(GAMES)('the record of a game still loads: %s', async (name) => {

@@ -1,11 +1,12 @@
 /** The games that a class has played, and what each counts towards. */
 import { scopeKey } from '../../evidence/evidence.ts';
-import type { Activity, Scope } from '../../base/activities.ts';
+import type { Scope } from '../../base/activities.ts';
 import type { GradebookState } from '../../evidence/mark-pair.ts';
 import { campaignOutline, type Outlined, type Outline } from '#shared/engine/game/outline.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { gameKindIn } from '../agenda/step-traits.ts';
 import type { MeetingsState } from '../types.ts';
+import type { ClassGameEntry } from './types.ts';
 
 /** The periods after which an instructor can have games deleted. */
 export const DELETING_DAYS = [7, 30] as const;
@@ -13,26 +14,6 @@ export const DELETING_DAYS = [7, 30] as const;
 export const FOR_GOOD = 36_500;
 /** The values of `keep`. */
 export const KEEP_DAYS = [...DELETING_DAYS, 90, 365] as const;
-
-export interface ClassGameEntry {
-  readonly round: number;
-  readonly room: string;
-  readonly session: string;
-  /** The number that its room had in the meeting, and the night that it was. */
-  readonly roomNumber?: number;
-  readonly night?: number;
-  /** Which of its room's battles it was, from 1. */
-  readonly battle?: number;
-  /** Present if the games of its step count as one activity. */
-  readonly activity?: Activity;
-  /** The start time in milliseconds since 1970. Null if it was not recorded. */
-  readonly at: number | null;
-  readonly lesson: string | null;
-  /** The game was deleted because its retention period ended. */
-  readonly gone: boolean;
-  /** The number of the assignment, for games that were attempts at one. */
-  readonly assignment?: number;
-}
 
 export function findClassGame({ played }: MeetingsState, session: string): ClassGameEntry | null {
   return played.find((one) => one.session === session && !one.gone) ?? null;

@@ -2,7 +2,7 @@
 import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import type { LeftoverPolicy, Student, SeatPlace } from '../../base/people.ts';
 import type { Member } from '#shared/engine/room/events.ts';
-import type { ClassGameEntry } from './games.ts';
+import type { Activity } from '../../base/activities.ts';
 
 export interface ClassSettings {
   readonly room: RoomSettings;
@@ -58,4 +58,24 @@ export interface GamesDeclaration {
     | { readonly type: 'kept'; readonly days: number | null }
     /** The record of this game is deleted. `due`: its retention period ended, so it was not deleted by hand. */
     | { readonly type: 'erased'; readonly session: string; readonly due?: true };
+}
+
+export interface ClassGameEntry {
+  readonly round: number;
+  readonly room: string;
+  readonly session: string;
+  /** The number that its room had in the meeting, and the night that it was. */
+  readonly roomNumber?: number;
+  readonly night?: number;
+  /** Which of its room's battles it was, from 1. */
+  readonly battle?: number;
+  /** Present if the games of its step count as one activity. */
+  readonly activity?: Activity;
+  /** The start time in milliseconds since 1970. Null if it was not recorded. */
+  readonly at: number | null;
+  readonly lesson: string | null;
+  /** The game was deleted because its retention period ended. */
+  readonly gone: boolean;
+  /** The number of the assignment, for games that were attempts at one. */
+  readonly assignment?: number;
 }

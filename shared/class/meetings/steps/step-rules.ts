@@ -13,7 +13,7 @@ import type { Activity, ActivityDetail } from '../../base/activities.ts';
 import type { SeatPlace, Student } from '../../base/people.ts';
 import type { OfType } from '../../base/part.ts';
 import type { MeetingsContext, MeetingsState, MeetingsEvent, StudentCommand, MeetingsCommand } from '../types.ts';
-import type { ClassGameEntry } from '../rooms/games.ts';
+import type { ClassGameEntry } from '../rooms/types.ts';
 
 /** How something that students answer gets into their marks. Games are marked from their records instead. */
 export interface ActivityRules {
