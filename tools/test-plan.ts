@@ -17,7 +17,7 @@ const QUICK = [
   'shared/protocols/paxos/{general-rules,officer-rules,scripts/*,march/rules,play/bots,play/help-fog,replay/why,table/table}',
   'shared/protocols/{raft/puzzles,two-phase-commit/{referee,scenes}}',
   'shared/learning/{course/course,lessons/{check,goals,ladder,score}}',
-  'shared/class/{decide,guess-grades,marks,scope-marks,seating,single-grade,steps,struggle}',
+  'shared/class/*/{decide,guess-grades,marks,scope-marks,seating,single-grade,steps,struggle}',
   'shared/host/{battle,idempotent-requests,registry,retention,snapshots,stream-writer,viewer-stream}',
   'server/{store/store-sqlite,http/app,socket/{door,fog,game,mistakes,class/class}}',
   'client/protocols/paxos/desk/desk-battle',

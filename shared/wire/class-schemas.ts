@@ -9,7 +9,7 @@ import { lessonId } from '../learning/lessons/schema.ts';
 import { allPuzzles } from '../learning/puzzles/puzzles.ts';
 import { MAX_NAMES } from '../engine/room/names.ts';
 import { protocolId, anySettingsSchema } from '../engine/room/settings-schema.ts';
-import { MAX_MOVES } from '../class/meetings/steps/puzzle-attempts.ts';
+import { MAX_MOVES } from '../class/meetings/puzzles/puzzle-attempts.ts';
 import { KEEP_DAYS } from '../class/meetings/rooms/games.ts';
 import { MARKING_SCHEME } from '../class/evidence/mark-pair.ts';
 import { MARK_KINDS } from '../class/base/columns.ts';

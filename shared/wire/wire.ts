@@ -17,7 +17,7 @@ import type { Material } from '../class/material/material.ts';
 import type { JudgedExtent } from '../engine/judge/judge.ts';
 import type { DiscussionNotes, ShortlistEntry } from '../class/meetings/discussion/discussion-views.ts';
 import type { ListedReason } from '../class/meetings/discussion/reason.ts';
-import type { AttemptChanges } from '../class/meetings/steps/puzzle-attempts.ts';
+import type { AttemptChanges } from '../class/meetings/puzzles/puzzle-attempts.ts';
 import type { AskedQuestion, TicketGrid } from '../class/meetings/ticket/ticket-answers.ts';
 import type { WorksheetView } from '../class/homework/worksheets.ts';
 import type { Member } from '../engine/room/events.ts';

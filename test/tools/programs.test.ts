@@ -29,5 +29,5 @@ test.runIf(process.platform !== 'darwin').each([
 test('missingFor lists the external programs that the selected tests need but that are not installed', () => {
   vi.stubEnv('PATH', temporaryFolder());
   expect(missingFor(['test/client/class/dashboard/grade-files.test.ts'])).toEqual(['LibreOffice']);
-  expect(missingFor(['test/shared/class/marks.test.ts'])).toEqual([]);
+  expect(missingFor(['test/shared/class/evidence/marks.test.ts'])).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
 import { compareStruggles, type Struggle } from '#shared/class/marks/standings/help-list.ts';
-import type { PuzzleAttempt } from '#shared/class/meetings/steps/puzzle-attempts.ts';
+import type { PuzzleAttempt } from '#shared/class/meetings/puzzles/puzzle-attempts.ts';
 import type { RuleId } from '#shared/engine/game/verdict.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { DashboardView, ScreenReport, StuckReport, StudentOfClass } from '#shared/wire/class-view.ts';

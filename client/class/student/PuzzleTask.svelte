@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { MAX_MOVES, type SolveCommand, type TryCommand } from '#shared/class/meetings/steps/puzzle-attempts.ts';
+  import { MAX_MOVES, type SolveCommand, type TryCommand } from '#shared/class/meetings/puzzles/puzzle-attempts.ts';
   import type { PuzzleId } from '#shared/learning/puzzles/puzzles.ts';
   import { tabStorage } from '../../platform/browser/storage.ts';
   import { m } from '#messages';

@@ -1,5 +1,5 @@
 /** Keeps the server up to date with a student's board, at a pace that doesn't depend on how fast they tap. */
-import type { PuzzleReport } from '#shared/class/meetings/steps/puzzle-attempts.ts';
+import type { PuzzleReport } from '#shared/class/meetings/puzzles/puzzle-attempts.ts';
 
 const INTERVAL_MS = 1500;
 /** An unchanged report is repeated after this many intervals, because a restarted server has forgotten it. */

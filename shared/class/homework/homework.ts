@@ -10,7 +10,7 @@ import type { MeetingKey } from '../meetings/meeting.ts';
 import type { Person, RecordId } from '../base/people.ts';
 import type { KeyedOwn, OwnQuestion, QuizCommand } from '../base/questions.ts';
 import type { Section, SectionDeadline } from '../base/sections.ts';
-import type { SolveCommand } from '../meetings/steps/puzzle-attempts.ts';
+import type { SolveCommand } from '../meetings/puzzles/puzzle-attempts.ts';
 import type { GeneratorField } from '../../learning/questions/question.ts';
 import type { TryStart } from '../evidence/tries.ts';
 

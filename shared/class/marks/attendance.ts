@@ -3,7 +3,7 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import { workIn } from '../evidence/evidence.ts';
 import type { RecordId } from '../base/people.ts';
 import type { Section } from '../base/sections.ts';
-import { activityPuzzleOf } from '../meetings/steps/puzzle-work.ts';
+import { activityPuzzleOf } from '../meetings/puzzles/puzzle-work.ts';
 import { sittingsOf } from '../meetings/sittings.ts';
 import { nameIn, recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
 import { sectionOf } from '../people/sections.ts';

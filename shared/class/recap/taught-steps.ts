@@ -7,7 +7,7 @@ import type { VoteTally } from '../meetings/discussion/discussion.ts';
 import { workIn } from '../evidence/evidence.ts';
 import { chronicleOf } from './chronicle-part.ts';
 import { talliesIn, wasRevealed } from '../meetings/discussion/open-discussion.ts';
-import { activityPuzzleOf } from '../meetings/steps/puzzle-work.ts';
+import { activityPuzzleOf } from '../meetings/puzzles/puzzle-work.ts';
 import { shownSteps } from '../meetings/agenda/shown-agenda.ts';
 import { fullPortfolio } from '../meetings/steps/table.ts';
 import type { StudentRecord } from '../people/records/records.ts';

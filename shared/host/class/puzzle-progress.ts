@@ -4,7 +4,7 @@
  */
 import { workIn } from '../../class/evidence/evidence.ts';
 import type { Student } from '../../class/base/people.ts';
-import type { AttemptChanges, PuzzleAttempt, PuzzleReport } from '../../class/meetings/steps/puzzle-attempts.ts';
+import type { AttemptChanges, PuzzleAttempt, PuzzleReport } from '../../class/meetings/puzzles/puzzle-attempts.ts';
 import { currentWarmUp, openPuzzle, warmUpActivity } from '../../class/meetings/steps/warm-up.ts';
 import type { ClassState } from '../../class/whole/types.ts';
 import { meetingProtocol } from '../../class/meetings/sittings.ts';

@@ -3,7 +3,7 @@
   import { m } from '#messages';
   import Fold from '#client/ui/parts/Fold.svelte';
   import NameList from './NameList.svelte';
-  import type { ShownAttempt } from '#shared/class/meetings/steps/puzzle-attempts.ts';
+  import type { ShownAttempt } from '#shared/class/meetings/puzzles/puzzle-attempts.ts';
   import { classPuzzlesOf } from '#shared/learning/puzzles/puzzles.ts';
   import Dialog from '#client/ui/parts/Dialog.svelte';
   import WithAnyProtocol from '#client/ui/parts/WithAnyProtocol.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PuzzleAttempt } from '#shared/class/meetings/steps/puzzle-attempts.ts';
+  import type { PuzzleAttempt } from '#shared/class/meetings/puzzles/puzzle-attempts.ts';
   import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
   import { m } from '#messages';
   import AttemptTile from './AttemptTile.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ShownAttempt } from '#shared/class/meetings/steps/puzzle-attempts.ts';
+  import type { ShownAttempt } from '#shared/class/meetings/puzzles/puzzle-attempts.ts';
   import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
   import { m } from '#messages';
   import PositionBoard from '#client/learning/puzzles/PositionBoard.svelte';

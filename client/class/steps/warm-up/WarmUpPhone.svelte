@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { PuzzleReport } from '#shared/class/meetings/steps/puzzle-attempts.ts';
+  import type { PuzzleReport } from '#shared/class/meetings/puzzles/puzzle-attempts.ts';
   import type { OwnWarmUp } from '#shared/class/meetings/steps/warm-up.ts';
   import type { Outline } from '#shared/engine/game/outline.ts';
   import { extraPuzzles, type PuzzleId } from '#shared/learning/puzzles/puzzles.ts';

@@ -1,4 +1,4 @@
-import type { ShownAttempt } from '#shared/class/meetings/steps/puzzle-attempts.ts';
+import type { ShownAttempt } from '#shared/class/meetings/puzzles/puzzle-attempts.ts';
 import { startIn } from '#shared/learning/puzzles/part.ts';
 import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
 import { m } from '#messages';

@@ -1,6 +1,6 @@
 import { onMount } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
-import type { PuzzleAttempt } from '#shared/class/meetings/steps/puzzle-attempts.ts';
+import type { PuzzleAttempt } from '#shared/class/meetings/puzzles/puzzle-attempts.ts';
 import type { Student } from '#shared/wire/class-view.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 

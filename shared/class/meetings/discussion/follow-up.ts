@@ -4,7 +4,7 @@ import { conceptOfMisconception, type Concept, type Misconception } from '#share
 import { generateQuestion, type Question } from '#shared/learning/questions/question.ts';
 import type { ClassProtocol } from '../../base/protocol.ts';
 import { traitsOf } from '../agenda/step-traits.ts';
-import { stepPuzzleOf } from '../steps/puzzle-work.ts';
+import { stepPuzzleOf } from '../puzzles/puzzle-work.ts';
 import type { MeetingsState } from '../types.ts';
 
 const MAX_DRAWS = 200;

@@ -1,7 +1,7 @@
 /** The fields, commands and events of the steps that keep state. */
 import type { Concept } from '#shared/learning/questions/concepts.ts';
 import type { Student } from '../../base/people.ts';
-import type { ShownAttempt, SolveCommand, TryCommand } from './puzzle-attempts.ts';
+import type { ShownAttempt, SolveCommand, TryCommand } from '../puzzles/puzzle-attempts.ts';
 import type { Activity } from '../../base/activities.ts';
 import type { BattleScore } from '#shared/engine/room/battle-set.ts';
 import type { BattleScored } from '../../evidence/evidence.ts';

@@ -9,7 +9,7 @@ import {
   type PuzzleId,
 } from '#shared/learning/puzzles/puzzles.ts';
 import { closeActivity, offerActivity, type OpenActivity } from '../participation/counting.ts';
-import type { ShownAttempt, SolveCommand, TryCommand } from './puzzle-attempts.ts';
+import type { ShownAttempt, SolveCommand, TryCommand } from '../puzzles/puzzle-attempts.ts';
 import type {
   MeetingsDecision,
   MeetingsContext,
@@ -23,7 +23,7 @@ import type { Activity } from '../../base/activities.ts';
 import type { RecordId, Student } from '../../base/people.ts';
 import { namedPuzzle, stepId, type Agenda, type StoredStep, type WarmUpStep } from '../agenda/agenda.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
-import { defaultPuzzle, activityPuzzleOf, stepPuzzleOf } from './puzzle-work.ts';
+import { defaultPuzzle, activityPuzzleOf, stepPuzzleOf } from '../puzzles/puzzle-work.ts';
 import { meetingsIn } from '../meeting-list.ts';
 import { sittingOf, sittingsOf } from '../sittings.ts';
 import { currentTraits } from '../agenda/step-traits.ts';

@@ -8,12 +8,12 @@ import { paxos } from '#shared/protocols/paxos/index.ts';
 import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
 import { examOf } from '#shared/learning/lessons/lesson.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { LESSONS } from '../../support/built-in-lessons.ts';
+import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { accept, prepare } from '#shared/protocols/paxos/lessons/ladder/notation.ts';
 import type { PlayerHelp, HelpReceived } from '#shared/engine/room/events.ts';
-import { playedNight } from '../../support/played-night.ts';
+import { playedNight } from '../../../support/played-night.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
-import { lessonHeader, sceneHeader, SceneTable } from '../../support/scene-table.ts';
+import { lessonHeader, sceneHeader, SceneTable } from '../../../support/scene-table.ts';
 
 const scope = { meeting: 1 };
 

@@ -7,7 +7,7 @@ import { studentMarksIn } from '#shared/class/marks/scope-marks.ts';
 import { sittingResultsOf } from '#shared/class/meetings/sitting-marks.ts';
 import { quizAtStep } from '#shared/class/meetings/ticket/ticket-quiz.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
-import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
 import { decideClass, decideClassInternal, decideStudent, NO_CLASS } from '#shared/class/whole/class.ts';
 import { decideWorksheet } from '#shared/class/homework/worksheets.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';

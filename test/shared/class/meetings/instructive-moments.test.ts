@@ -18,8 +18,8 @@ import { readRecord } from '#shared/engine/judge/judge.ts';
 import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { momentId } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { headerFor } from '../../support/play.ts';
-import { randomGame } from '../../support/random-game.ts';
+import { headerFor } from '../../../support/play.ts';
+import { randomGame } from '../../../support/random-game.ts';
 
 const SEATS = seatsOf(3);
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { NO_CLASS } from '#shared/class/whole/class.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { studentMarksView } from '#shared/wire/marks-view.ts';
-import { withEvent } from '../../support/class-state.ts';
+import { withEvent } from '../../../support/class-state.ts';
 
 const MEETING = { meeting: 1 };
 const offered = (activity, done, who = ['s1'], scope = MEETING) => ({

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ruleBreaksOf } from '#shared/class/marks/games/activity-by-person.ts';
 import type { Violation } from '#shared/protocols/paxos/finding.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
-import { headerFor, newPlay, playWithBots } from '../../support/play.ts';
+import { headerFor, newPlay, playWithBots } from '../../../support/play.ts';
 
 const { header, events } = playWithBots(newPlay(headerFor('breaches')), { until: 60_000 });
 const [first, second] = events.filter((event) => event.type === 'sent' && event.letter.from === 'P1');

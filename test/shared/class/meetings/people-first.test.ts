@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
 import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
 import { placesIn, seatsIn } from '#shared/class/meetings/rooms/seating.ts';
-import { newRoomsFor } from '../../support/class-decisions.ts';
+import { newRoomsFor } from '../../../support/class-decisions.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { seedsFrom } from '../../support/seeds.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
 
 const CONTEXT = { fresh: [], playing: new Set(), now: 1 };
 const NIGHTS = { kind: 'missions' };

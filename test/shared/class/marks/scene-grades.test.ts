@@ -6,7 +6,7 @@ import { assignmentGrade } from '#shared/class/marks/single-grade.ts';
 import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { hasActed } from '#shared/learning/lessons/decisions.ts';
 import { isAsExpected } from '#shared/learning/lessons/expectation.ts';
-import { LESSONS } from '../../support/built-in-lessons.ts';
+import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { lostNotebook } from '#shared/protocols/paxos/lessons/ladder/lost-notebook.ts';
 import { accept, ask, prepare } from '#shared/protocols/paxos/lessons/ladder/notation.ts';
 import { retryLesson } from '#shared/protocols/paxos/lessons/ladder/retry.ts';
@@ -14,7 +14,7 @@ import { examOf, type Lesson } from '#shared/learning/lessons/lesson.ts';
 import { lessonResultOf } from '#shared/learning/lessons/result.ts';
 import { markScene } from '#shared/learning/lessons/scene-questions.ts';
 import { unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
-import { lessonHeader, sceneHeader, SceneTable } from '../../support/scene-table.ts';
+import { lessonHeader, sceneHeader, SceneTable } from '../../../support/scene-table.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 
 function marksOf(lesson: Pick<Lesson, 'goals' | 'decisions'>, { play, view }: SceneTable) {

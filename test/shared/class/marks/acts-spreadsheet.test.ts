@@ -3,7 +3,7 @@ import { actRows } from '#shared/class/marks/games/acts-spreadsheet.ts';
 import { readRecord, type SessionRecord } from '#shared/protocols/paxos/play/record.ts';
 import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import type { Violation } from '#shared/protocols/paxos/finding.ts';
-import { headerFor, newPlay, playWithBots } from '../../support/play.ts';
+import { headerFor, newPlay, playWithBots } from '../../../support/play.ts';
 import { teaching } from '#shared/protocols/paxos/class/teaching.ts';
 
 const HEADER = { format: 'three-armies.record/1', id: 'r1', armies: 3 };

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { classSchemas } from '#shared/wire/class-schemas.ts';
 import { code } from '#shared/wire/schemas.ts';
-import { fieldsOf, unionMembers } from '../../support/union-members.ts';
+import { fieldsOf, unionMembers } from '../../../support/union-members.ts';
 
 const sorted = (words) => words.trim().split(/\s+/).sort();
 

@@ -7,10 +7,10 @@ import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { gameHeader, type RoomSettings } from '#shared/engine/room/settings.ts';
-import { act, newPlay, viewOf, type Play } from '../../support/play.ts';
-import { prngOf } from '../../support/prng.ts';
-import { lessonHeader, modelMove, SceneTable } from '../../support/scene-table.ts';
-import { playStage } from '../../support/stage.ts';
+import { act, newPlay, viewOf, type Play } from '../../../support/play.ts';
+import { prngOf } from '../../../support/prng.ts';
+import { lessonHeader, modelMove, SceneTable } from '../../../support/scene-table.ts';
+import { playStage } from '../../../support/stage.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 

@@ -4,7 +4,7 @@ import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/
 import { openPuzzle } from '#shared/class/meetings/steps/warm-up.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
 
 const planWith = (fields = {}) => [
   { kind: 'arrive', minutes: 3 },

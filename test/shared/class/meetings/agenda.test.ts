@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/whole/types.ts';
 import type { DecisionContext } from '#shared/class/base/decision.ts';
 import { minutesOf, AGENDA_LIMITS, AGENDAS, SLIDES } from '#shared/class/meetings/agenda/agenda.ts';
-import { newRoomsFor } from '../../support/class-decisions.ts';
+import { newRoomsFor } from '../../../support/class-decisions.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
 import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
 
 const OPENED = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS } as const;

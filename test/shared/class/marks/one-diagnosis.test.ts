@@ -10,10 +10,10 @@ import { paxos } from '#shared/protocols/paxos/index.ts';
 import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
-import { classScene } from '../../support/class-scenes.ts';
-import { headerFor } from '../../support/play.ts';
-import { seedsFrom } from '../../support/seeds.ts';
-import { sloppyGame } from '../../support/sloppy-game.ts';
+import { classScene } from '../../../support/class-scenes.ts';
+import { headerFor } from '../../../support/play.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
+import { sloppyGame } from '../../../support/sloppy-game.ts';
 
 const digestOf = (game) => digestOfGame(paxos, paxos, game, [game]);
 const marksOf = (game) => digestOf(game).marks.map(({ seat, rule, kind }) => `${seat} ${rule} ${kind}`);

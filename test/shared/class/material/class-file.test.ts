@@ -5,7 +5,7 @@ import { readClassFile } from '#shared/class/material/class-file.ts';
 import { readAgendaFile } from '#shared/class/material/read-agenda-file.ts';
 import { FILE_LIMITS, MEGABYTE } from '#shared/files/text-file.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
-import { testPicture } from '../../support/pictures.ts';
+import { testPicture } from '../../../support/pictures.ts';
 
 const exampleIn = (page) => /```json\n([^`]+)\n```/.exec(readFileSync(`docs/reference/${page}.md`, 'utf8'))[1];
 const TEXT = exampleIn('class-files').replace('Quorums', '多数派');

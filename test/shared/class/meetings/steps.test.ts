@@ -7,7 +7,7 @@ import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
 import { AGENDAS, FALLBACK_STEPS } from '#shared/class/meetings/agenda/agenda.ts';
 import { isTeachable } from '#shared/class/base/protocol.ts';
 import { conceptsOf } from '#shared/learning/questions/concepts.ts';
-import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
 import { agendaSchema, STEP_KINDS } from '#shared/class/meetings/steps/table.ts';
 import { upgradeAgenda } from '#shared/class/whole/agenda-upgrade.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
@@ -16,7 +16,7 @@ import { paxos } from '#shared/protocols/paxos/index.ts';
 import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { shownAgenda } from '#shared/class/meetings/agenda/shown-agenda.ts';
-import { newRoomsFor } from '../../support/class-decisions.ts';
+import { newRoomsFor } from '../../../support/class-decisions.ts';
 
 const QUESTION = { text: 'Why?', options: ['Because', 'No'], answer: 0 };
 const REQUIRED_FIELDS = { slides: { slides: ['one', 'two', 'three'] }, vote: { question: QUESTION } };

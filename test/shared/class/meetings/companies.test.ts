@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { placesIn, seatGroup, settingsIn } from '#shared/class/meetings/rooms/seating.ts';
 import { AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
-import { newRoomsFor } from '../../support/class-decisions.ts';
+import { newRoomsFor } from '../../../support/class-decisions.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
 import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';

@@ -1,11 +1,11 @@
 /** How the march seats a class. */
 import { beforeEach, expect, test } from 'vitest';
 import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
-import { newRoomsFor } from '../../support/class-decisions.ts';
+import { newRoomsFor } from '../../../support/class-decisions.ts';
 import { outline as march } from '#shared/protocols/paxos/march/outline.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { campaignSettings } from '#shared/engine/room/campaign.ts';
-import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
 
 const IDLE = { fresh: [], playing: new Set(), now: 1 };
 const steps = ['arrive', 'missions', 'discuss', 'missions'].map((kind) => ({ kind, minutes: null }));

@@ -11,7 +11,7 @@ import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { allConcepts, conceptOfMisconception, conceptsOf } from '#shared/learning/questions/concepts.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
-import { CLASS_DEFAULTS } from '../../support/class-state.ts';
+import { CLASS_DEFAULTS } from '../../../support/class-state.ts';
 
 const PROTOCOLS = ALL_PROTOCOLS.filter(isTeachable);
 const [COMMIT_CONCEPT] = conceptsOf(twoPhaseCommit.outline);

@@ -4,7 +4,7 @@ import { MAX_ASSIGNMENTS, MAX_ATTEMPTS, type AttemptStart } from '#shared/class/
 import type { ClassCommand, ClassEvent, ClassState, ClassDecision } from '#shared/class/whole/types.ts';
 import { decideClass, decideClassInternal, evolveClass, NO_CLASS } from '#shared/class/whole/class.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { LessonResult } from '#shared/learning/lessons/result.ts';
 

@@ -7,7 +7,7 @@ import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
-import { testPicture } from '../../support/pictures.ts';
+import { testPicture } from '../../../support/pictures.ts';
 
 const question = { text: '多数派是几个？', options: ['2', '3'], answer: 1 };
 const lesson = { ...oneOfficer, id: 'mine' };

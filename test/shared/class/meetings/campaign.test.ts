@@ -1,8 +1,8 @@
 /** Which night each of a class's rooms plays. */
 import { expect, test } from 'vitest';
-import { newRoomsFor } from '../../support/class-decisions.ts';
+import { newRoomsFor } from '../../../support/class-decisions.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
 import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/whole/class.ts';
 
 const IDLE = { fresh: [], playing: new Set(), now: 1 };

@@ -3,10 +3,10 @@ import type { ClassCommand, ClassEvent, ClassState, ClassDecision } from '#share
 import type { ClassRefusal, DecisionContext } from '#shared/class/base/decision.ts';
 import { MAX_LESSONS } from '#shared/class/meetings/lessons-part.ts';
 import type { SeatPlace } from '#shared/class/base/people.ts';
-import { newRoomsFor } from '../../support/class-decisions.ts';
+import { newRoomsFor } from '../../../support/class-decisions.ts';
 import type { PollGuess, GroundTruth } from '#shared/class/meetings/polls/polls.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
 import { decideClass, decideClassInternal, decideStudent, NO_CLASS } from '#shared/class/whole/class.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
