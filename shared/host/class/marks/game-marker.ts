@@ -14,7 +14,7 @@ import { isGradedByTicket, timeSince } from '#shared/class/meetings/sittings.ts'
 import type { SessionRecord } from '#shared/engine/game/record.ts';
 import { isNight, modeOf } from '#shared/engine/game/mode.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
-import type { ClassGameEntry } from '#shared/class/meetings/rooms/games.ts';
+import type { ClassGameEntry } from '#shared/class/meetings/rooms/types.ts';
 import { hasActed } from '#shared/learning/lessons/decisions.ts';
 import { lessonOf } from '#shared/class/homework/assignments.ts';
 import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';

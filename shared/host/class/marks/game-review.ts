@@ -1,7 +1,7 @@
 /** What the teaching team sees in a replay, beyond the game's record. */
 import { blockedMoves } from '#shared/class/marks/games/blocked-moves.ts';
 import type { MarksState } from '#shared/class/marks/types.ts';
-import type { ClassGameEntry } from '#shared/class/meetings/rooms/games.ts';
+import type { ClassGameEntry } from '#shared/class/meetings/rooms/types.ts';
 import { isPlayed } from '#shared/class/base/protocol.ts';
 import { personSeated, type GameEvent } from '#shared/engine/game/events.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';

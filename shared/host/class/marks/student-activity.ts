@@ -1,6 +1,6 @@
 import { activityByStudent, type StudentActivity } from '#shared/class/marks/games/activity-by-person.ts';
 import type { MarksState } from '#shared/class/marks/types.ts';
-import type { ClassGameEntry } from '#shared/class/meetings/rooms/games.ts';
+import type { ClassGameEntry } from '#shared/class/meetings/rooms/types.ts';
 import { sightsIn } from '#shared/engine/room/parts/members.ts';
 import { roomAsOfGame } from '../../room/room-as-of-game.ts';
 import type { ActivityDeps } from '../base/deps.ts';

@@ -4,7 +4,7 @@
  */
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import type { Student } from '#shared/class/base/people.ts';
-import type { AttemptChanges, PuzzleAttempt, PuzzleReport } from '#shared/class/meetings/steps/puzzle-attempts.ts';
+import type { AttemptChanges, PuzzleAttempt, PuzzleReport } from '#shared/class/meetings/puzzles/puzzle-attempts.ts';
 import { currentWarmUp, openPuzzle, warmUpActivity } from '#shared/class/meetings/steps/warm-up.ts';
 import type { MeetingsState } from '#shared/class/meetings/types.ts';
 import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
