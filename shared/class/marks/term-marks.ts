@@ -30,7 +30,7 @@ import { pointsOf } from './uploaded-marks.ts';
 import { hasSectionMet, heldSittings, missedSitting, type HeldSitting } from './meeting-column.ts';
 import { joinedAfterHomework, joinedAfterMeeting } from './joining.ts';
 import { conflictsOf, conflictView } from './whose-work/conflicts.ts';
-import { countedHomework, type CountedHomework } from './whose-work/homework-work.ts';
+import { countedHomework, type CountedHomework } from '../homework/counted-homework.ts';
 import { countedVisit, type CountedVisit } from './whose-work/meeting-work.ts';
 import type { MarksState } from './types.ts';
 

@@ -20,7 +20,7 @@ import {
   type StudentRecord,
 } from '../../people/records/records.ts';
 import type { Conflict, ConflictEntry } from '../gradebook.ts';
-import { countedHomework, workInTime } from './homework-work.ts';
+import { countedHomework, workInTime } from '../../homework/counted-homework.ts';
 import { countedVisit, visitsOf } from './meeting-work.ts';
 import { studentMarksIn } from '../scope-marks.ts';
 import { worksheetScore } from '../../homework/worksheet-score.ts';

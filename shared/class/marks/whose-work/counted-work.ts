@@ -4,7 +4,7 @@ import { workIn } from '../../evidence/evidence.ts';
 import type { Scope } from '../../base/activities.ts';
 import type { Section } from '../../base/sections.ts';
 import type { StudentRecord } from '../../people/records/records.ts';
-import { countedHomework } from './homework-work.ts';
+import { countedHomework } from '../../homework/counted-homework.ts';
 import { countedVisit, visitsOf, withPooledWork } from './meeting-work.ts';
 import { heldSittings, missedSitting } from '../meeting-column.ts';
 import { excuseFor } from '../activities.ts';

@@ -36,7 +36,7 @@ import type {
 } from '#shared/wire/class-view.ts';
 import type { Section } from '#shared/class/base/sections.ts';
 import type { Concept } from '#shared/learning/questions/concepts.ts';
-import { countedHomework } from '#shared/class/marks/whose-work/homework-work.ts';
+import { countedHomework } from '#shared/class/homework/counted-homework.ts';
 
 interface NamedClass {
   readonly state: HomeworkState;

@@ -1,19 +1,19 @@
 /** What counts in a homework for a student with several pseudonyms: one try at its questions, and every concept and task that any has done. */
-import type { Outlined } from '#shared/engine/game/outline.ts';
-import type { Concept } from '#shared/learning/questions/concepts.ts';
-import { withEntry } from '../../base/collections.ts';
-import { hasEvidence, NO_WORK, scopeKey, workIn, type Work } from '../../evidence/evidence.ts';
-import { contentsOf, ownTask, requiredStreakOf, type Task, type Worksheet } from '../../homework/homework.ts';
-import { masteryOf } from '../../evidence/mastery.ts';
-import type { Person } from '../../base/people.ts';
-import { assignmentIn, givenSheets, practiceFor } from '../../homework/assignments.ts';
-import { overdueOf, withoutLateWork } from '../../homework/overdue.ts';
-import type { StudentRecord } from '../../people/records/records.ts';
-import { extensionOf } from '../homework-deadlines.ts';
-import { hasMarksIn } from '../scope-marks.ts';
-import { worksheetScore } from '../../homework/worksheet-score.ts';
-import { leadingPerson } from '../../homework/persons.ts';
-import type { MarksState } from '../types.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
+import type { Concept } from '../../learning/questions/concepts.ts';
+import { withEntry } from '../base/collections.ts';
+import { hasEvidence, NO_WORK, scopeKey, workIn, type Work } from '../evidence/evidence.ts';
+import { contentsOf, ownTask, requiredStreakOf, type Task, type Worksheet } from './homework.ts';
+import { masteryOf } from '../evidence/mastery.ts';
+import type { Person } from '../base/people.ts';
+import { assignmentIn, givenSheets, practiceFor } from './assignments.ts';
+import { overdueOf, withoutLateWork } from './overdue.ts';
+import type { StudentRecord } from '../people/records/records.ts';
+import { extensionOf } from '../marks/homework-deadlines.ts';
+import { hasMarksIn } from '../marks/scope-marks.ts';
+import { worksheetScore } from './worksheet-score.ts';
+import { leadingPerson } from './persons.ts';
+import type { MarksState } from '../marks/types.ts';
 
 export interface CountedHomework {
   /** In this state, `who` has all the student's work that counts. It is the given state if nothing had to be added or left out. */
