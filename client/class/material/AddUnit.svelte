@@ -1,6 +1,7 @@
 <script lang="ts">
   import { NO_MATERIAL } from '#shared/class/material/material.ts';
-  import { digestOf, digestOfTopics } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { digestOfTopics } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { digestOf } from '#shared/class/base/digest.ts';
   import { m } from '#messages';
   import { newId } from '../../platform/net/new-id.ts';
   import { currentKey } from '../meetings/meeting-list.ts';

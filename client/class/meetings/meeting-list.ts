@@ -1,6 +1,6 @@
 import type { MeetingKey, MeetingSummary } from '#shared/class/meetings/meeting.ts';
 import { minutesOf, presetAgendas, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
-import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { digestOf } from '#shared/class/base/digest.ts';
 import { positionIn } from '#shared/class/meetings/meeting-list.ts';
 import { currentTraits, traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';

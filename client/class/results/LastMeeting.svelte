@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { digestOf } from '#shared/class/base/digest.ts';
   import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { conceptsOf } from '#shared/learning/questions/concepts.ts';

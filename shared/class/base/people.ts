@@ -65,3 +65,6 @@ export interface EnrolledStudent {
   /** The instructor chose this place, or sent the student to wait. */
   readonly byHand?: true;
 }
+
+/** `owner`, or a colleague's pseudonym: `t1`, `t2` … */
+export type TeacherId = string;

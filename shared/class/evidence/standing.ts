@@ -4,6 +4,7 @@ import { sidesOf, type Concept, type Misconception } from '../../learning/questi
 import { grouped } from '../base/collections.ts';
 import { isUnanswered, optionOf, type Evidence, type Trails } from './evidence.ts';
 import { attemptOutcomeOf } from './work-marks.ts';
+import type { RuleId } from '../../engine/game/verdict.ts';
 
 export type Standing = 'not-met' | 'too-little' | 'understood' | 'needs-work';
 
@@ -180,4 +181,15 @@ export function conceptsNeedingWork(standings: Standings = {}): readonly Concept
 /** Whether to propose practice: the student needs work on the concept, has shown nothing on it, or has a miss to make up for. */
 export function needsPractice(own: ConceptStanding | undefined): boolean {
   return own === undefined || (own.standing !== 'understood' && (own.uncleared > 0 || own.right === 0));
+}
+
+/** The rules that a student has kept without help, and hasn't broken since. */
+export function rulesLearnt(evidence: readonly Evidence[]): readonly RuleId[] {
+  const learnt = new Set<RuleId>();
+  for (const { source } of evidence) {
+    if (source.kind !== 'move') continue;
+    for (const rule of source.kept ?? []) learnt.add(rule);
+    if (source.rule !== null) learnt.delete(source.rule);
+  }
+  return [...learnt];
 }

@@ -26,6 +26,8 @@ import type { Section, SectionDeadline } from '../base/sections.ts';
 import type { HomeworkState } from './types.ts';
 import type { SchemeField } from '../evidence/mark-pair.ts';
 import type { KeyedOwn } from '../base/questions.ts';
+import type { StudentRecord } from '../people/records/records.ts';
+import { homeworkColumnId } from '../base/columns.ts';
 
 /** A generated set that is long enough to tell a misconception from a slip: about two questions on each non-core concept. */
 export function questionSet(concepts: readonly Concept[]): Extract<Task, { kind: 'questions' }> {
@@ -330,4 +332,8 @@ export function withAttempt(
 ): HomeworkState['attempts'] {
   const attempt = attempts.get(room);
   return attempt === undefined ? attempts : withEntry(attempts, room, { ...attempt, ...change });
+}
+
+export function extensionOf(record: StudentRecord | null, assignment: number): number | undefined {
+  return record?.adjustments[homeworkColumnId(assignment)]?.until;
 }

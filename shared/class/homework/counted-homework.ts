@@ -6,25 +6,24 @@ import { hasEvidence, NO_WORK, scopeKey, workIn, type Work } from '../evidence/e
 import { contentsOf, ownTask, requiredStreakOf, type Task, type Worksheet } from './homework.ts';
 import { masteryOf } from '../evidence/mastery.ts';
 import type { Person } from '../base/people.ts';
-import { assignmentIn, givenSheets, practiceFor } from './assignments.ts';
+import { assignmentIn, givenSheets, practiceFor, extensionOf } from './assignments.ts';
 import { overdueOf, withoutLateWork } from './overdue.ts';
 import type { StudentRecord } from '../people/records/records.ts';
-import { extensionOf } from '../marks/homework-deadlines.ts';
-import { hasMarksIn } from '../marks/scope-marks.ts';
 import { worksheetScore } from './worksheet-score.ts';
 import { leadingPerson } from './persons.ts';
-import type { MarksState } from '../marks/types.ts';
+import type { HomeworkState } from './types.ts';
+import type { Scope } from '../base/activities.ts';
 
 export interface CountedHomework {
   /** In this state, `who` has all the student's work that counts. It is the given state if nothing had to be added or left out. */
-  readonly state: MarksState;
+  readonly state: HomeworkState;
   /** Undefined if the student hasn't begun. */
   readonly who: Person | undefined;
   readonly isFinished: boolean;
 }
 
 /** The state without the student's late work, and those of their pseudonyms that have work in it. */
-export function workInTime(stored: MarksState, assignment: number, record: StudentRecord) {
+export function workInTime(stored: HomeworkState, assignment: number, record: StudentRecord) {
   // An unknown device is shown all its work, or it would learn whether there is an extension.
   const extension = record.isUnknown ? Infinity : extensionOf(record, assignment);
   const state = record.pseudonyms.reduce((now, person) => {
@@ -37,7 +36,7 @@ export function workInTime(stored: MarksState, assignment: number, record: Stude
 }
 
 /** The pseudonyms whose work release 0.3.0 ignored. It counted only the first with any evidence, and its marks stand. */
-function ignoredEarlier(state: MarksState, assignment: number, { parts }: StudentRecord, begun: readonly Person[]) {
+function ignoredEarlier(state: HomeworkState, assignment: number, { parts }: StudentRecord, begun: readonly Person[]) {
   return parts.flatMap(({ pseudonyms }) => {
     const own = begun.filter((who) => pseudonyms.includes(who));
     const counted = own.find((who) => hasEvidence(workIn(state.portfolio, { assignment }).get(who))) ?? own[0];
@@ -47,7 +46,7 @@ function ignoredEarlier(state: MarksState, assignment: number, { parts }: Studen
 
 export function countedHomework(
   protocols: Outlined,
-  stored: MarksState,
+  stored: HomeworkState,
   assignment: number,
   record: StudentRecord,
 ): CountedHomework {
@@ -62,7 +61,7 @@ export function countedHomework(
   const isMastery = task !== null && requiredStreakOf(task) !== undefined;
   if (people.length === 1 && !(isMastery && terms?.practice)) return { state, who, isFinished: hasFinished(who) };
 
-  const withOwn = (work: Work, sheet: Worksheet | undefined): MarksState => ({
+  const withOwn = (work: Work, sheet: Worksheet | undefined): HomeworkState => ({
     ...state,
     portfolio: withEntry(
       state.portfolio,
@@ -89,7 +88,7 @@ export function countedHomework(
 type Concepts = readonly Concept[] | undefined;
 
 /** Merged students may have been given different concepts. Those of an unknown device count only if the student has none. */
-function conceptsToMaster(state: MarksState, assignment: number, record: StudentRecord, own: Worksheet): Concepts[] {
+function conceptsToMaster(state: HomeworkState, assignment: number, record: StudentRecord, own: Worksheet): Concepts[] {
   const practice = practiceFor(state, assignment, record);
   const given = [
     ...givenSheets(state, assignment, record).map(({ concepts }) => concepts),
@@ -118,4 +117,9 @@ function pooledMastery(task: Task, own: Worksheet, works: readonly Work[], choic
     return { work: { ...NO_WORK, evidence }, sheet: { ...own, concepts }, share };
   });
   return pooled.reduce((most, one) => (one.share > most.share ? one : most));
+}
+
+export function hasMarksIn(state: HomeworkState, scope: Scope, who: string): boolean {
+  const hasSheet = 'assignment' in scope && state.worksheets.get(scope.assignment)?.has(who) === true;
+  return hasSheet || workIn(state.portfolio, scope).has(who);
 }

@@ -1,10 +1,9 @@
 /** The results of a step of battles, for the class and for each student. */
 import type { Outlined } from '../../engine/game/outline.ts';
-import type { RuleId } from '../../engine/game/verdict.ts';
 import { scoreOf, type BattleScore } from '../../engine/room/battle-set.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../base/collections.ts';
-import { workIn, type Evidence } from '../evidence/evidence.ts';
+import { workIn } from '../evidence/evidence.ts';
 import type { Activity } from '../base/activities.ts';
 import { playActivity } from '../meetings/participation/turnout.ts';
 import { isOnlyPlay, traitsOf, type StepTraits } from '../meetings/agenda/step-traits.ts';
@@ -71,15 +70,4 @@ function sharedNeeds(viewed: WeekInView, register: Register): Omit<BattlesResult
       .sort((a, b) => b.students - a.students)
       .slice(0, 2);
   return { needWork: commonest(({ needWork }) => needWork), missed: commonest(({ missedBy }) => missedBy.length) };
-}
-
-/** The rules that a student has kept without help, and hasn't broken since. */
-export function rulesLearnt(evidence: readonly Evidence[]): readonly RuleId[] {
-  const learnt = new Set<RuleId>();
-  for (const { source } of evidence) {
-    if (source.kind !== 'move') continue;
-    for (const rule of source.kept ?? []) learnt.add(rule);
-    if (source.rule !== null) learnt.delete(source.rule);
-  }
-  return [...learnt];
 }

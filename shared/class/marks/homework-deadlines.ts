@@ -2,18 +2,13 @@
 import { finalAt, type ClockGap } from '../base/clock-gaps.ts';
 import type { Assignment } from '../homework/homework.ts';
 import type { Section } from '../base/sections.ts';
-import { assignmentIn, deadlineFor, isAcceptingWork } from '../homework/assignments.ts';
+import { assignmentIn, deadlineFor, isAcceptingWork, extensionOf } from '../homework/assignments.ts';
 import { recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
 import { sectionOf } from '../people/sections.ts';
-import { homeworkColumnId } from '../base/columns.ts';
 import type { MarksState } from './types.ts';
 
 /** For this long after the clock has jumped ahead, a deadline that it has jumped over may turn out not to have passed. */
 const DOUBT_MS = 24 * 60 * 60_000;
-
-export function extensionOf(record: StudentRecord | null, assignment: number): number | undefined {
-  return record?.adjustments[homeworkColumnId(assignment)]?.until;
-}
 
 /** The assignment, if its keys are hidden for as long as anybody can answer. */
 export function sealingAssignment(state: MarksState, number: number): Assignment | null {

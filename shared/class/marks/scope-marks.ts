@@ -24,11 +24,6 @@ export function schemeOf(state: MarksState, scope: Scope): SchemeField {
   return 'meeting' in scope ? sittingScheme(state, scope.meeting) : assignmentScheme(state, scope.assignment);
 }
 
-export function hasMarksIn(state: MarksState, scope: Scope, who: string): boolean {
-  const hasSheet = 'assignment' in scope && state.worksheets.get(scope.assignment)?.has(who) === true;
-  return hasSheet || workIn(state.portfolio, scope).has(who);
-}
-
 /** One student's or person's marks, under the scope's rule. On a worksheet, the understanding mark is its grade. */
 export function studentMarksIn(protocols: Outlined, state: MarksState, scope: Scope, who: string): Marks {
   const work = markedWork(state, scope, who);

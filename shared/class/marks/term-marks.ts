@@ -13,7 +13,7 @@ import {
   type UploadHeading,
 } from '../evidence/mark-pair.ts';
 import type { RecordId } from '../base/people.ts';
-import { deadlineFor, isAssignedTo, isAcceptingWork, isAssignmentOpen } from '../homework/assignments.ts';
+import { deadlineFor, isAssignedTo, isAcceptingWork, isAssignmentOpen, extensionOf } from '../homework/assignments.ts';
 import { hasLegacyGrades } from '../meetings/rooms/games.ts';
 import { hasFinalTicket, sittingOf } from '../meetings/sittings.ts';
 import { deletionRequests } from '../people/students.ts';
@@ -21,7 +21,7 @@ import type { Adjustment } from '../people/records/adjustments.ts';
 import { recordsIn, recordViews, type NameOf, type Register, type StudentRecord } from '../people/records/records.ts';
 import type { Gradebook, GradebookColumn, GradebookRow, HomeworkColumn, MeetingColumn } from './gradebook.ts';
 import { homeworkColumnId } from '../base/columns.ts';
-import { extensionOf, isAwaited, isSealed, sealingAssignment } from './homework-deadlines.ts';
+import { isAwaited, isSealed, sealingAssignment } from './homework-deadlines.ts';
 import type { MarkSum } from '../evidence/mark-sums.ts';
 import { marksInScope, studentMarksIn } from './scope-marks.ts';
 import { isTicketSealed } from './keys/sealed-tickets.ts';

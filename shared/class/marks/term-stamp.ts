@@ -3,7 +3,7 @@
  * what `gradebookOf` reads instead of building a gradebook. A change to one student leaves the others' stamps alone,
  * unless it alters a column for everyone.
  */
-import { digestOf } from '../meetings/agenda/concurrent-edits.ts';
+import { digestOf } from '../base/digest.ts';
 import { memo } from '../base/collections.ts';
 import { workIn } from '../evidence/evidence.ts';
 import type { Assignment } from '../homework/homework.ts';
@@ -13,7 +13,7 @@ import { currentTraits } from '../meetings/agenda/step-traits.ts';
 import { isDamaged, recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
 import { sectionOf, sectionsIn } from '../people/sections.ts';
 import { sealedMeetings } from './keys/sealed-tickets.ts';
-import { extensionOf } from './homework-deadlines.ts';
+import { extensionOf } from '../homework/assignments.ts';
 import type { MarksState } from './types.ts';
 
 const CLASS_STAMPS = memo<string>();

@@ -12,7 +12,8 @@ import {
   type MeetingStep,
   type StoredStep,
 } from '../meetings/agenda/agenda.ts';
-import { digestOf, digestOfTopics } from '../meetings/agenda/concurrent-edits.ts';
+import { digestOfTopics } from '../meetings/agenda/concurrent-edits.ts';
+import { digestOf } from '../base/digest.ts';
 import { withoutId } from './agenda-file.ts';
 import type { ClassProtocols } from '../base/protocol.ts';
 import { meetingProtocol } from '../meetings/sittings.ts';

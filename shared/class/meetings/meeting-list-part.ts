@@ -22,7 +22,7 @@ import {
   type Schedule,
 } from './meeting.ts';
 import { withIds, type StoredStep } from './agenda/agenda.ts';
-import { digestOf } from './agenda/concurrent-edits.ts';
+import { digestOf } from '../base/digest.ts';
 import { findMeeting, meetingsIn, meetingSummaries, positionIn, withKnownDay } from './meeting-list.ts';
 import { sittingOf } from './sittings.ts';
 import { firstStepRefusal } from './steps/table.ts';

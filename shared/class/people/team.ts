@@ -1,13 +1,11 @@
 /** The teaching team of a class. The log knows colleagues by pseudonym, and their names are stored with the students'. */
+import type { TeacherId } from '../base/people.ts';
 
 /** A `marker` is an assistant who may change marks. */
 export const COLLEAGUE_ROLES = ['assistant', 'marker', 'co-instructor'] as const;
 /** Each role may do everything that the ones before it may. */
 const ROLES = [...COLLEAGUE_ROLES, 'owner'] as const;
 export type TeamRole = (typeof ROLES)[number];
-
-/** `owner`, or a colleague's pseudonym: `t1`, `t2` … */
-export type TeacherId = string;
 export const COLLEAGUE_ID = /^t[1-9]\d{0,2}$/;
 
 /** The limit on colleagues, including those whose links were revoked. */

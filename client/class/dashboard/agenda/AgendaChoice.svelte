@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { digestOf } from '#shared/class/base/digest.ts';
   import { BATTLE_AGENDAS, minutesOf, AGENDAS, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
   import { protocolIdOf, protocolIn } from '#shared/engine/game/protocol-id.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';

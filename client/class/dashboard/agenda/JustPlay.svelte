@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { digestOf } from '#shared/class/base/digest.ts';
   import { m } from '#messages';
   import { newId } from '#client/platform/net/new-id.ts';
   import { attendanceOf } from '#client/ui/words/identities.ts';

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
   import * as v from 'valibot';
-  import { digestOf, stepKeyOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { stepKeyOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { digestOf } from '#shared/class/base/digest.ts';
   import { AGENDA_LIMITS } from '#shared/class/meetings/agenda/agenda.ts';
   import { StoredDraft } from '#client/platform/browser/stored-draft.svelte.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';

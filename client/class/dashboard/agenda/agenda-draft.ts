@@ -1,12 +1,12 @@
 /** The agenda as it is being edited. It is stored in the browser, and follows the changes that are saved elsewhere. */
 import {
-  digestOf,
   isSame,
   stepKeyOf,
   mergeSteps,
   withCurrentStep,
   assignStepIds,
 } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { digestOf } from '#shared/class/base/digest.ts';
 import { faultInAgenda, lessonsIn, type AgendaFault, type AgendaFile } from '#shared/class/material/agenda-file.ts';
 import type { AgendaView } from '#shared/class/meetings/agenda/agenda.ts';
 import type { BaseProtocols } from '#shared/full-protocol.ts';

@@ -1,5 +1,5 @@
 /** The debrief that a recap's moments go into: the next step if a sitting is on, or else the start of the next meeting. */
-import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { digestOf } from '#shared/class/base/digest.ts';
 import { AGENDA_LIMITS, minutesOf, momentsOfStep, type GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
 import type { MeetingSummary } from '#shared/class/meetings/meeting.ts';
 import type { Sitting } from '#shared/class/base/sections.ts';

@@ -1,4 +1,5 @@
-import { OWNER, type Teacher, type TeacherId, type TeamRole } from '#shared/class/people/team.ts';
+import { OWNER, type Teacher, type TeamRole } from '#shared/class/people/team.ts';
+import type { TeacherId } from '#shared/class/base/people.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
-  import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { digestOf } from '#shared/class/base/digest.ts';
   import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
   import { m } from '#messages';
   import { newId } from '#client/platform/net/new-id.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+  import { digestOf } from '#shared/class/base/digest.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import type { PastSitting } from '#shared/wire/meeting-view.ts';
   import { m } from '#messages';

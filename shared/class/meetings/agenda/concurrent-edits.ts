@@ -1,26 +1,11 @@
 /** Merges concurrent edits of an agenda, such as from an instructor's two devices, so that neither silently undoes the other. */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { AgendaView, MeetingStep } from './agenda.ts';
+import { canonicalJson, digestOf } from '../../base/digest.ts';
 
 type Steps = AgendaView['steps'];
 type Step = Steps[number];
 
-/** JSON that doesn't depend on the order of the keys. */
-export function canonicalJson(value: unknown): string {
-  return JSON.stringify([value], (_key, one: unknown) =>
-    typeof one !== 'object' || one === null || Array.isArray(one)
-      ? one
-      : Object.fromEntries(Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1))),
-  );
-}
-
 export const isSame = (a: unknown, b: unknown): boolean => canonicalJson(a) === canonicalJson(b);
-
-/** A digest of the agenda or preview that an edit is based on, so that the server can refuse a stale edit. */
-export function digestOf(seen: object): string {
-  return bytesToHex(sha256(utf8ToBytes(canonicalJson(seen)))).slice(0, 16);
-}
 
 export const digestOfTopics = (meetings: readonly { readonly topic: string | null }[]): string =>
   digestOf(meetings.map(({ topic }) => topic));

@@ -1,10 +1,9 @@
 /** Tracks the subscribers of a class, and how long everybody else has been away. */
-import type { Student } from '#shared/class/base/people.ts';
+import type { Student, TeacherId } from '#shared/class/base/people.ts';
 import type { ClassView, StudentOfClass, PresenceInClass } from '#shared/wire/class-view.ts';
 import { isSameJson } from '#shared/wire/json-patch.ts';
 import type { Clock } from '../../base/clock.ts';
 import { Presence, type Subscriber } from '../../base/presence.ts';
-import type { TeacherId } from '#shared/class/people/team.ts';
 import { ConnectionHistory } from './connection-history.ts';
 
 /** A student's pseudonym, or `INSTRUCTOR`, which no student has. */

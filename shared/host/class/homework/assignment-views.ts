@@ -10,6 +10,7 @@ import {
   isAcceptingWork,
   questionCount,
   worksheetsAt,
+  extensionOf,
 } from '#shared/class/homework/assignments.ts';
 import { ownTask, type Assignment, type Homework, type WorkTerms } from '#shared/class/homework/homework.ts';
 import { isPostponed } from '#shared/class/base/clock-gaps.ts';
@@ -17,7 +18,6 @@ import { scopeKey } from '#shared/class/evidence/evidence.ts';
 import { homeworkColumnId } from '#shared/class/base/columns.ts';
 import { memo } from '#shared/class/base/collections.ts';
 import type { StudentRecord } from '#shared/class/people/records/records.ts';
-import { extensionOf } from '#shared/class/marks/homework-deadlines.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
 import type { HomeworkState } from '#shared/class/homework/types.ts';
 import type { Outlined } from '#shared/engine/game/outline.ts';

@@ -1,8 +1,7 @@
 /** Finds out who is beginning a homework, and gives them a pseudonym if they need one. */
-import { extensionOf } from '#shared/class/marks/homework-deadlines.ts';
 import type { Starter, Worksheet, WorkTerms } from '#shared/class/homework/homework.ts';
 import type { Person } from '#shared/class/base/people.ts';
-import { isAssignedTo, starterOf, worksheetByToken } from '#shared/class/homework/assignments.ts';
+import { extensionOf, isAssignedTo, starterOf, worksheetByToken } from '#shared/class/homework/assignments.ts';
 import {
   deviceIn,
   isAdmissible,

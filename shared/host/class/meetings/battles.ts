@@ -1,5 +1,5 @@
 /** Runs a step of battles: it seats whoever is waiting, opens rooms as they are needed, and starts each room's next battle. */
-import { rulesLearnt } from '#shared/class/marks/battles-result.ts';
+import { rulesLearnt } from '#shared/class/evidence/standing.ts';
 import type { MeetingsState } from '#shared/class/meetings/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { meetingProtocol } from '#shared/class/meetings/sittings.ts';

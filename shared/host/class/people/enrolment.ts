@@ -4,7 +4,7 @@
  */
 import type { PeopleInternalCommand, PeopleState, PeopleEvent } from '#shared/class/people/types.ts';
 import type { RecordId, Student } from '#shared/class/base/people.ts';
-import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { digestOf } from '#shared/class/base/digest.ts';
 import { rosterEffect } from '#shared/class/people/roster/roster-effect.ts';
 import { isIdentifierOf, withCorrections, withRoster } from '#shared/class/people/roster/identify.ts';
 import { isStudent, studentByToken } from '#shared/class/people/students.ts';

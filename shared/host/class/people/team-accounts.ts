@@ -2,7 +2,8 @@
  * Ties campus accounts to members of the teaching team (ADR 56). A tie is an extra token of that member, which the log
  * revokes with their link. The rows here only point to that token, so a row without its token has no effect.
  */
-import { OWNER, type Teacher, type TeacherId } from '#shared/class/people/team.ts';
+import { OWNER, type Teacher } from '#shared/class/people/team.ts';
+import type { TeacherId } from '#shared/class/base/people.ts';
 import type { PeopleState } from '#shared/class/people/types.ts';
 import { teacherByToken } from '#shared/class/people/students.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';

@@ -1,6 +1,7 @@
 /** The teaching team of a running class: who is in it, and the owner's changes to it. */
 import type { PeopleState } from '#shared/class/people/types.ts';
-import { MAX_COLLEAGUES, OWNER, type Colleague, type Teacher, type TeacherId } from '#shared/class/people/team.ts';
+import { MAX_COLLEAGUES, OWNER, type Colleague, type Teacher } from '#shared/class/people/team.ts';
+import type { TeacherId } from '#shared/class/base/people.ts';
 import { studentByToken, teacherByToken } from '#shared/class/people/students.ts';
 import { sameName, tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';

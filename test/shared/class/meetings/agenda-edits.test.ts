@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { digestOf, mergeSteps } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { mergeSteps } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { digestOf } from '#shared/class/base/digest.ts';
 
 /** `b5` is the step `b` with 5 minutes, and `b!` is that step with a title. */
 const plan = (text: string) =>

@@ -1,6 +1,6 @@
 /** A `discuss` step that names a concept. */
 import { describe, expect, test } from 'vitest';
-import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { digestOf } from '#shared/class/base/digest.ts';
 import { writeAgendaFile } from '#shared/class/material/agenda-file.ts';
 import { readAgendaFile } from '#shared/class/material/read-agenda-file.ts';
 import { decideClass, evolveClass, NO_CLASS } from '#shared/class/whole/class.ts';

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { gamesOf } from '#shared/class/meetings/agenda/agenda-part.ts';
 import { decideClass, evolveClass, NO_CLASS } from '#shared/class/whole/class.ts';
-import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { digestOf } from '#shared/class/base/digest.ts';
 import { AGENDAS, FALLBACK_STEPS } from '#shared/class/meetings/agenda/agenda.ts';
 import { isTeachable } from '#shared/class/base/protocol.ts';
 import { conceptsOf } from '#shared/learning/questions/concepts.ts';

@@ -1,6 +1,7 @@
 /** Handlers for campus sign-in, which yields an instructor's token or a student's personal link (ADR 56). */
 import type { ClassState } from '#shared/class/whole/types.ts';
-import { hasRole, OWNER, type TeacherId } from '#shared/class/people/team.ts';
+import { hasRole, OWNER } from '#shared/class/people/team.ts';
+import type { TeacherId } from '#shared/class/base/people.ts';
 import { waitingAccountViews } from '#shared/class/people/records/accounts.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';

@@ -1,6 +1,6 @@
 /** What a class keeps of its battles: the score, each student's rules, and the concepts to discuss. */
 import { expect, test } from 'vitest';
-import { rulesLearnt } from '#shared/class/marks/battles-result.ts';
+import { rulesLearnt } from '#shared/class/evidence/standing.ts';
 import { isWarnedOf } from '#shared/engine/game/header.ts';
 import { BattleClass } from '../../../../support/battle-class.ts';
 

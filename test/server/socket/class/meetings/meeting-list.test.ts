@@ -1,6 +1,6 @@
 /** Preparing meetings ahead, and opening past ones. */
 import { expect, test } from 'vitest';
-import { digestOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
+import { digestOf } from '#shared/class/base/digest.ts';
 import { snapshotStream } from '#shared/host/base/stream-names.ts';
 import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { teamClass } from '../../../../support/team-class.ts';
