@@ -12,7 +12,7 @@ import { isOverridden, shownIdOf } from '#shared/class/people/devices/devices.ts
 import { homeworkColumnId } from '#shared/class/base/columns.ts';
 import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
 import type { Person } from '#shared/class/base/people.ts';
-import type { WorkerCaller } from '#shared/host/class/homework/workers.ts';
+import type { WorkerCaller } from '#shared/host/class/homework/identities.ts';
 import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { worksheetView, type WorksheetView } from '#shared/class/homework/worksheets.ts';

@@ -32,8 +32,8 @@ import { markScene } from '#shared/learning/lessons/scene-questions.ts';
 import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
-import type { HomeworkWorkers, WorkRequest } from './workers.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { HomeworkWorkers, WorkRequest } from './identities.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { HomeworkLog } from './types.ts';
 
 export interface AttemptRequest extends WorkRequest {

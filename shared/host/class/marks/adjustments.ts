@@ -12,7 +12,7 @@ import { isRegisterFull } from '#shared/class/people/records/stored-records.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { hasLegacyGrades } from '#shared/class/meetings/rooms/games.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Authorship } from '#shared/class/people/team.ts';
 import { excusesFor } from '#shared/class/marks/whose-work/counted-work.ts';

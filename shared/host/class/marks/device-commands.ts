@@ -21,7 +21,7 @@ import {
   type StudentRecord,
 } from '#shared/class/people/records/records.ts';
 import { refused, type Refused, type WireRefusal } from '#shared/wire/refusal.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Enrolment } from '../people/enrolment.ts';

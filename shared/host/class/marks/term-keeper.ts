@@ -7,7 +7,7 @@ import type { MarksState, MarksInternalCommand } from '#shared/class/marks/types
 import { hasUnstoredGrades } from '#shared/class/meetings/rooms/games.ts';
 import type { Refused } from '#shared/wire/refusal.ts';
 import { classStream } from '../../base/stream-names.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { ClassDeps } from '../base/deps.ts';

@@ -4,7 +4,7 @@ import type { Authorship } from '#shared/class/people/team.ts';
 import { isRegisterFull } from '#shared/class/people/records/stored-records.ts';
 import { isStaleUpload, withoutColumn, withUpload, type UploadCommand } from '#shared/class/marks/uploaded-marks.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { MarksLog } from './types.ts';
 
 export class GradebookUploads {

@@ -8,7 +8,7 @@ import type { MeetingsState } from '#shared/class/meetings/types.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { isNight } from '#shared/engine/game/mode.ts';
 import type { Room } from '../../room/room.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import { isSameJson } from '#shared/wire/json-patch.ts';

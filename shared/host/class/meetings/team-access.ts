@@ -5,7 +5,7 @@ import { teacherByToken } from '#shared/class/people/students.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { RoomAccess } from '../../room/room-view.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import { isMeetingOn, sittingOf, sittingsAttended } from '#shared/class/meetings/sittings.ts';
 import type { Sitting } from '#shared/class/base/sections.ts';

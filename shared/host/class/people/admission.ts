@@ -29,7 +29,7 @@ import {
 } from '#shared/class/people/records/records.ts';
 import { withoutNumber } from '#shared/engine/room/names.ts';
 import { nameTakenRefusal, refused, type Refused } from '#shared/wire/refusal.ts';
-import type { ClassNames } from './names.ts';
+import type { ClassNames } from './personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import { withDoubt } from '#shared/class/people/devices/doubts.ts';

@@ -21,7 +21,7 @@ import {
 import { UNLISTED, type RosterUpload, type StudentKey } from '#shared/class/people/roster/roster.ts';
 import { MAX_NAMES, sameName, withoutNumber } from '#shared/engine/room/names.ts';
 import { refused, type Refused, type WireRefusal } from '#shared/wire/refusal.ts';
-import type { ClassNames } from './names.ts';
+import type { ClassNames } from './personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import { isConfirmed, linksIn, REVOKED, withoutDevices, type Enrolled } from '#shared/class/people/devices/devices.ts';
 import {

@@ -7,7 +7,7 @@ import type { PinOffer } from '#shared/class/people/types.ts';
 import { withPairing } from '#shared/class/people/devices/pairing.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { takeTokens, type TokenBucket } from '../../base/token-bucket.ts';
-import type { ClassNames } from './names.ts';
+import type { ClassNames } from './personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import { tokensIn, studentAmong, pairedWith } from '#shared/class/people/devices/devices.ts';

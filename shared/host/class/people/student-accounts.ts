@@ -15,7 +15,7 @@ import { MAX_NAMES, tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
-import type { ClassNames } from './names.ts';
+import type { ClassNames } from './personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import type { Admission } from './admission.ts';

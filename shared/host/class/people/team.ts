@@ -8,7 +8,7 @@ import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
 import type { Room } from '../../room/room.ts';
-import type { ClassNames } from './names.ts';
+import type { ClassNames } from './personal-data.ts';
 import type { ClassPresence, ClassViewer } from '../base/presence.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { PeopleLog } from './types.ts';

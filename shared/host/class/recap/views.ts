@@ -12,7 +12,7 @@ import { sittingOf, sittingsOf } from '#shared/class/meetings/sittings.ts';
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import { conceptOfRule, type Concept } from '#shared/learning/questions/concepts.ts';
 import type { RecapGame, RecapSitting, RecapView } from '#shared/wire/recap-view.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { Recaps } from './recaps.ts';
 import type { TeamAccess } from '../meetings/team-access.ts';
 

@@ -10,7 +10,7 @@ import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { IdempotentRequests } from '../../base/idempotent-requests.ts';
 import { Registry } from '../../base/registry.ts';
 import type { Room } from '../../room/room.ts';
-import { readNames, pseudonymsIn } from '../people/names.ts';
+import { readNames, pseudonymsIn } from '../people/personal-data.ts';
 import { readReasons } from '../meetings/reasons.ts';
 import { Classroom, type LoadedClass } from './classroom.ts';
 import type { ClassDeps } from '../base/deps.ts';

@@ -4,7 +4,7 @@ import { currentWarmUp } from '#shared/class/meetings/steps/warm-up.ts';
 import type { ClassState } from '#shared/class/whole/types.ts';
 import { recordsIn } from '#shared/class/people/records/records.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { TeamAccess } from '../meetings/team-access.ts';
 
 interface ViewedClass {

@@ -4,7 +4,7 @@ import type { ClassState } from '#shared/class/whole/types.ts';
 import { canMoveDeadlines, movedBy, type ClockGap } from '#shared/class/base/clock-gaps.ts';
 import { withRecords, type Register, type StoredRecord } from '#shared/class/people/records/records.ts';
 import { classStream } from '../../base/stream-names.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { WholeLog } from './log.ts';
 

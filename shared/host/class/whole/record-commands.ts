@@ -15,7 +15,7 @@ import {
   type StudentRecord,
 } from '#shared/class/people/records/records.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { Authorship } from '#shared/class/people/team.ts';
 import { homeworkColumnId } from '#shared/class/base/columns.ts';
 import { EVERY_COLUMN } from '#shared/class/people/records/mark-history.ts';

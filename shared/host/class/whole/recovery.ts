@@ -11,7 +11,7 @@ import type { RoomEvent } from '#shared/engine/room/events.ts';
 import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import type { RoomState } from '#shared/engine/room/state.ts';
 import { classStream, roomStream, rosterStream } from '../../base/stream-names.ts';
-import { pseudonymsIn } from '../people/names.ts';
+import { pseudonymsIn } from '../people/personal-data.ts';
 import { readClass, type ReadingDeps } from './snapshots.ts';
 import { accountTiesIn } from '../people/team-accounts.ts';
 import { peopleIn } from '#shared/class/homework/assignments.ts';

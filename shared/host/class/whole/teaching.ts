@@ -14,7 +14,7 @@ import type { OnCommit } from '../../base/stream-writer.ts';
 import type { Room } from '../../room/room.ts';
 import { payerOf, type WholeLog, type HostClassDecision } from './log.ts';
 import { withCountedVotes } from '#shared/class/marks/whose-work/meeting-work.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import { settingsFor, type ClassRooms } from '../meetings/rooms.ts';
 import type { ClassDeps } from '../base/deps.ts';

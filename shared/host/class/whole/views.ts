@@ -32,7 +32,7 @@ import { quizAtStep } from '#shared/class/meetings/ticket/ticket-quiz.ts';
 import { ticketView } from '#shared/class/meetings/ticket/ticket-view.ts';
 import { ownWarmUp, warmUpView } from '#shared/class/meetings/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from '../homework/assignment-views.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { ClassReasons } from '../meetings/reasons.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import { protocolField } from '#shared/engine/game/protocol-id.ts';

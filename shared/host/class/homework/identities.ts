@@ -17,7 +17,7 @@ import type { Introduction, Newcomer } from '#shared/class/people/devices/newcom
 import { partIn, type StoredRecord, type StudentRecord } from '#shared/class/people/records/records.ts';
 import { refused, type Refused, type WireRefusal } from '#shared/wire/refusal.ts';
 import type { Admission, PlacedName } from '../people/admission.ts';
-import type { ClassNames } from '../people/names.ts';
+import type { ClassNames } from '../people/personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { HomeworkLog } from './types.ts';
 import type { OfType } from '#shared/class/base/part.ts';
