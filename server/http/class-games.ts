@@ -39,9 +39,9 @@ export async function listGames(
   const classroom = await sharing.classes.find(code);
   const who = classroom?.whoHas(hashToken(token)) ?? null;
   if (classroom === null || who === null) return refused('bad-token');
-  const { state, names, access } = classroom;
+  const { state, personalData, access } = classroom;
   const teacher = teacherByToken(state, hashToken(token));
-  const own = names.deviceWith(hashToken(token))?.own.pseudonyms.filter((one) => one.startsWith('s')) ?? [];
+  const own = personalData.deviceWith(hashToken(token))?.own.pseudonyms.filter((one) => one.startsWith('s')) ?? [];
   const isTheirs = ({ room }: PlayedGame): boolean =>
     teacher
       ? access.seesGamesIn(teacher, room)
@@ -64,10 +64,10 @@ export async function listGames(
     );
     const students = seated.map((member) => state.attempts.get(room)?.person ?? state.members.get(room)?.get(member));
     return [...new Set(students)].flatMap((student) => {
-      const typed = teacher && student !== undefined && access.sees(teacher, student) ? names.of(student) : null;
+      const typed = teacher && student !== undefined && access.sees(teacher, student) ? personalData.of(student) : null;
       if (typed === null) return [];
-      const record = names.recordOf(student ?? '');
-      return [{ name: (record && nameIn(record, names.of)) ?? typed, typed }];
+      const record = personalData.recordOf(student ?? '');
+      return [{ name: (record && nameIn(record, personalData.of)) ?? typed, typed }];
     });
   }
 
@@ -81,7 +81,7 @@ export async function listGames(
     return { ...game, about: { ...about, players: 'text' in view ? playersOf(game, text) : [] } };
   }
 
-  const all = playedGames(state, names).filter((game) => !game.gone && isTheirs(game));
+  const all = playedGames(state, personalData).filter((game) => !game.gone && isTheirs(game));
   const games: ListedGame[] = describe === 'all' ? [] : all.slice(0, -MAX_READ);
   for (const game of all.slice(games.length)) {
     // A damaged game doesn't hide the others.

@@ -71,7 +71,7 @@ export function createHost({
     stalled: () => commit.stalled,
     sweep: () => {
       rooms.sweep(limits.idleMinutes);
-      for (const { names } of classes) void names.repair();
+      for (const { personalData } of classes) void personalData.repair();
       classes.sweep(limits.idleMinutes);
     },
     evict: (bytes, isShort) => evictFromMemory([...loadOf(rooms), ...loadOf(classes)], bytes, isShort),
@@ -108,7 +108,11 @@ export function createHost({
       classes.stop();
       await Promise.all([commit.drained(), outages.stop()]);
       await Promise.all(
-        [...classes].flatMap(({ archive, names, reasons }) => [archive.settled(), names.repair(), reasons.settled()]),
+        [...classes].flatMap(({ archive, personalData, reasons }) => [
+          archive.settled(),
+          personalData.repair(),
+          reasons.settled(),
+        ]),
       );
     },
   };
@@ -143,7 +147,7 @@ const COMMAND_ID_SHARE = 1 / 8;
 
 function weightOf(item: Room | Classroom): number {
   // A class holds its snapshot both as text and as state.
-  if (!(item instanceof Room)) return BYTES.empty + 4 * item.size() + item.names.roster.length * BYTES.listed;
+  if (!(item instanceof Room)) return BYTES.empty + 4 * item.size() + item.personalData.roster.length * BYTES.listed;
   const events = item.held().reduce((sum, { length }) => sum + length, 0);
   return (
     BYTES.empty + (item.game?.header.armies ?? 0) * BYTES.army + events * BYTES.event + item.size() * COMMAND_ID_SHARE

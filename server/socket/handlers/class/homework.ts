@@ -34,10 +34,10 @@ import { hasTry } from '#shared/class/marks/whose-work/begun-tries.ts';
 
 export const HOMEWORK_HANDLERS = {
   assignment: withClassCode((classroom, { assignment: number, as }) => {
-    const { state, names, workers } = classroom;
+    const { state, personalData, workers } = classroom;
     const assignment = assignmentIn(state, number);
     if (assignment === null) return refused('unknown-assignment');
-    const known = as === undefined ? null : names.deviceWith(hashToken(as));
+    const known = as === undefined ? null : personalData.deviceWith(hashToken(as));
     const device = known?.hasProof || !state.linksOnly ? known : null;
     const worker = as === undefined || device ? undefined : workerWith(classroom, number, hashToken(as));
     const reader = device?.record.id ?? worker;
@@ -51,7 +51,7 @@ export const HOMEWORK_HANDLERS = {
       deadlineView(assignment, now, workers.termsOf(record, null, number)).open;
     const hasTried = (record: StudentRecord): boolean =>
       record.pseudonyms.some((who) => hasTry(state, { assignment: number }, who));
-    const name = device && (names.nameOfDevice(device) ?? shownIdOf(device));
+    const name = device && (personalData.nameOfDevice(device) ?? shownIdOf(device));
     return {
       ok: true,
       assignment: {
@@ -64,7 +64,7 @@ export const HOMEWORK_HANDLERS = {
         ...(device && !isAssignedTo(state, number, device.own) && { notAssigned: true }),
         ...(!device && assignment.deadlines && { deadlines: assignment.deadlines }),
         ...(state.linksOnly && { linksOnly: true }),
-        ...(!card.open && recordsIn(names.register).some(isOpenTo) && { extended: true }),
+        ...(!card.open && recordsIn(personalData.register).some(isOpenTo) && { extended: true }),
       },
     };
   }),
@@ -117,7 +117,7 @@ export const HOMEWORK_HANDLERS = {
     const state = await classroom.archive.recall({ assignment: number }, person);
     const sheet = worksheetByToken(classroom.state, number, hashToken(token)) ?? opened;
     const now = classroom.now();
-    const sealed = isSealed(state, classroom.names.register, number, now);
+    const sealed = isSealed(state, classroom.personalData.register, number, now);
     return {
       ok: true,
       ...withoutReplacedMark(
@@ -160,11 +160,11 @@ async function callerOf(
 
 /** A worksheet's token is no proof, so it isn't shown a mark that the instructor has replaced. */
 function withoutReplacedMark(
-  { names }: Classroom,
+  { personalData }: Classroom,
   { assignment, person }: Worksheet,
   worksheet: WorksheetView,
 ): { worksheet: WorksheetView; withheld?: true } {
-  const record = names.recordOf(person);
+  const record = personalData.recordOf(person);
   const { quiz } = worksheet;
   const isReplaced = record !== null && isOverridden({ hasProof: false, record }, homeworkColumnId(assignment));
   if (!isReplaced || quiz === null || quiz.answered === 0) return { worksheet };
@@ -172,10 +172,14 @@ function withoutReplacedMark(
 }
 
 /** What somebody who has begun homework is told about their name. */
-function toldTo({ names }: Classroom, who: WorkerCaller, tokenHash: string): { name?: string; provisional?: true } {
-  const device = names.deviceWith('as' in who ? who.as : tokenHash);
-  const label = device && 'name' in who && numberedNameOnly(names.nameOfDevice(device), who.name);
-  return { ...label, ...names.provisionalField(device) };
+function toldTo(
+  { personalData }: Classroom,
+  who: WorkerCaller,
+  tokenHash: string,
+): { name?: string; provisional?: true } {
+  const device = personalData.deviceWith('as' in who ? who.as : tokenHash);
+  const label = device && 'name' in who && numberedNameOnly(personalData.nameOfDevice(device), who.name);
+  return { ...label, ...personalData.provisionalField(device) };
 }
 
 /** The person whose worksheet or attempt at this assignment the token opens. */
@@ -188,15 +192,15 @@ function workerWith({ state, workers }: Classroom, assignment: number, tokenHash
 }
 
 /** All that the token of a worksheet or an attempt shows of its student: that one piece of work. */
-function ownWork({ names }: Classroom, person: Person | undefined): StudentRecord | null {
-  const record = person === undefined ? null : names.recordOf(person);
+function ownWork({ personalData }: Classroom, person: Person | undefined): StudentRecord | null {
+  const record = person === undefined ? null : personalData.recordOf(person);
   return record && { ...record, pseudonyms: [person ?? ''], since: Infinity };
 }
 
 /** Whether this student's own meeting is gathering or under way. An unknown reader may belong to any section. */
 function isMeetingFor(classroom: Classroom, handle: string | undefined): boolean {
-  const { state, names } = classroom;
-  const sections = handle === undefined ? names.sections : [names.sectionOf(handle)];
+  const { state, personalData } = classroom;
+  const sections = handle === undefined ? personalData.sections : [personalData.sectionOf(handle)];
   const { recess, since } = state.plan;
   const isGathering = recess === false && since === null && classroom.presence.wasJustHere(INSTRUCTOR);
   const isOn = isGathering || isMeetingOn(state, classroom.now());

@@ -43,14 +43,14 @@ export const MARKS_HANDLERS = {
     const sessions = stored.flatMap((one) => sessionsIn(classroom.state, one));
     const viewed = await loadWeek(classroom, scope);
     const { state } = viewed;
-    const { names } = classroom;
+    const { personalData } = classroom;
     const workOf = countedWorkIn(protocols, state, scope);
     const legacy = hasLegacyGrades(state, scope);
     const grades = legacy && 'meeting' in scope && { grades: visible(await classroom.term.legacyGrades()) };
-    const standings = visible(standingsIn(viewed, names.register));
-    const students = recordsIn(names.register)
+    const standings = visible(standingsIn(viewed, personalData.register));
+    const students = recordsIn(personalData.register)
       .filter(({ id }) => sees(id))
-      .map((record) => ({ record, ...workOf(record, names.sectionOf(record.id)) }));
+      .map((record) => ({ record, ...workOf(record, personalData.sectionOf(record.id)) }));
     const diagnosed = students.flatMap(({ record, state: pooled, scope: counted }) => {
       const own = record.pseudonyms.filter((who) => hasMarksIn(pooled, counted, who));
       if (own.length === 0) return [];
@@ -75,18 +75,21 @@ export const MARKS_HANDLERS = {
     return { ok: true, marks, counted: byRecord, ...own, ...rules, ...grades, sessions, diagnosis };
   }),
 
-  sheets: asInstructor(({ state, names }) => ({ ok: true, sheets: sheetViews(state, (who) => names.of(who)) })),
+  sheets: asInstructor(({ state, personalData }) => ({
+    ok: true,
+    sheets: sheetViews(state, (who) => personalData.of(who)),
+  })),
 
   standings: asInstructor(async (classroom, { scope, section, forPractice }, { sees }) => {
     const viewed = await loadWeek(classroom, scope);
-    const { register } = classroom.names;
+    const { register } = classroom.personalData;
     const sealed = forPractice ? sealedScopes(viewed.state, register, classroom.now()) : [];
     const all = Object.entries(standingsIn({ ...viewed, sealed }, register, section));
     return { ok: true, standings: Object.fromEntries(all.filter(([record]) => sees(record))) };
   }),
 
   studentWork: asInstructor(async (classroom, { record: id, scope = { meeting: lastMeeting(classroom.state) } }) => {
-    const record = classroom.names.recordOf(id);
+    const record = classroom.personalData.recordOf(id);
     if (record === null) return refused('unknown-student');
     return { ok: true, ...(await studentWorkView(classroom, scope, record)) };
   }),
@@ -103,7 +106,12 @@ export const MARKS_HANDLERS = {
     const book = await gradebookIn(classroom, device.own);
     return {
       ok: true,
-      gradebook: ownTermOf(classroom.names.enrolled(classroom.state), book, device, classroom.names.of(student)),
+      gradebook: ownTermOf(
+        classroom.personalData.enrolled(classroom.state),
+        book,
+        device,
+        classroom.personalData.of(student),
+      ),
     };
   }),
 
@@ -116,8 +124,8 @@ export const MARKS_HANDLERS = {
     const { assignment, person, session } = attempt;
     await classroom.marker.catchUp((game) => game.session === session);
     const state = await classroom.archive.recall({ assignment }, person);
-    const record = classroom.names.recordOf(person);
-    const hasProof = classroom.names.deviceWith(attempt.device ?? '')?.hasProof ?? false;
+    const record = classroom.personalData.recordOf(person);
+    const hasProof = classroom.personalData.deviceWith(attempt.device ?? '')?.hasProof ?? false;
     const work = workIn(state.portfolio, { assignment }).get(person) ?? NO_WORK;
     // An attempt's token isn't a device, so it shows only the marks that this attempt earned.
     const isOwn = work.evidence.every(({ source }) =>
@@ -150,8 +158,8 @@ export const MARKS_HANDLERS = {
     return { ok: true, games: Object.fromEntries(games) };
   }),
 
-  markHistory: asInstructor(({ names, state }, { record, column }) => {
-    const parts = names.recordOf(record)?.parts;
+  markHistory: asInstructor(({ personalData, state }, { record, column }) => {
+    const parts = personalData.recordOf(record)?.parts;
     if (parts === undefined) return refused('unknown-student');
     const own = parts.flatMap(({ history = {} }) => [column, EVERY_COLUMN].flatMap((one) => history[one] ?? []));
     const keys = (state.keyCorrections ?? []).flatMap(({ column: corrected, ...author }): MarkChange[] =>
@@ -171,11 +179,11 @@ const NOBODY: StudentRecord = {
 };
 
 const anyEvidence = asInstructor((classroom, request: Requests['evidence']) =>
-  evidenceOf(classroom, request, classroom.names.recordOf(request.who)),
+  evidenceOf(classroom, request, classroom.personalData.recordOf(request.who)),
 );
 
 const ownEvidence = asStudent(({ classroom, student, device }, request: Requests['evidence']) => {
-  const { state, names } = classroom;
+  const { state, personalData } = classroom;
   const { scope, who } = request;
   const { own, hasProof } = device;
   const isOwnRecord = hasProof ? own.parts.some(({ id }) => id === who) : who === shownIdOf(device);
@@ -186,7 +194,7 @@ const ownEvidence = asStudent(({ classroom, student, device }, request: Requests
       ? [`meeting_${scope.meeting}`, `meeting_${scope.meeting}_continued`]
       : [homeworkColumnId(scope.assignment)];
   const isReplaced = columns.some((column) => isOverridden(device, column));
-  if ('assignment' in scope && isSealed(state, names.register, scope.assignment, classroom.now()))
+  if ('assignment' in scope && isSealed(state, personalData.register, scope.assignment, classroom.now()))
     return refused('not-offered');
   return evidenceOf(classroom, { scope, who: isOwnRecord ? own.id : who }, own, {
     isForStudent: true,
@@ -201,9 +209,13 @@ async function evidenceOf(
   record: StudentRecord | null,
   { isForStudent = false, isWithheld = false } = {},
 ): Promise<Answer<'evidence'>> {
-  const { protocols, names } = classroom;
+  const { protocols, personalData } = classroom;
   const viewed = await loadWeek(classroom, asked);
-  const counted = countedWorkIn(protocols, viewed.state, asked)(record ?? NOBODY, names.sectionOf(record?.id ?? ''));
+  const counted = countedWorkIn(
+    protocols,
+    viewed.state,
+    asked,
+  )(record ?? NOBODY, personalData.sectionOf(record?.id ?? ''));
   const { state, scope } = counted;
   const isRecord = record !== null && handle.startsWith('r');
   const who = isRecord ? (counted.who ?? record.pseudonyms.find((one) => hasMarksIn(state, scope, one)) ?? '') : handle;
@@ -215,8 +227,8 @@ async function evidenceOf(
   const isHidden =
     isForStudent &&
     'meeting' in scope &&
-    isTicketSealed(state, names.register, sittingOf(state, scope.meeting).meeting);
-  const sealed = isForStudent ? sealedScopes(state, names.register, classroom.now()) : [];
+    isTicketSealed(state, personalData.register, sittingOf(state, scope.meeting).meeting);
+  const sealed = isForStudent ? sealedScopes(state, personalData.register, classroom.now()) : [];
   const standings = record === null ? {} : standingsOfStudent({ ...viewed, sealed }, record);
   const view = isHidden
     ? sealedMarksView(protocols, state, scope.meeting, who, standings)
@@ -225,10 +237,10 @@ async function evidenceOf(
 }
 
 async function gradebookIn(classroom: Classroom, own?: StudentRecord): Promise<Gradebook> {
-  const { marker, attempts, term, names } = classroom;
+  const { marker, attempts, term, personalData } = classroom;
   await marker.catchUp();
   for (const i of classroom.state.assignments.keys()) await attempts.completeOldResults(i + 1);
   const earlier = await term.earlierGrades();
   const { state } = classroom;
-  return gradebookOf(classroom.protocols, state, earlier, names, classroom.now(), own);
+  return gradebookOf(classroom.protocols, state, earlier, personalData, classroom.now(), own);
 }

@@ -54,21 +54,26 @@ export const MEETINGS_HANDLERS = {
   }),
 
   meeting: asInstructor(async (classroom, { meeting }, caller) => {
-    const { protocols, meetings, state, team, access, names, archive } = classroom;
+    const { protocols, meetings, state, team, access, personalData, archive } = classroom;
     const teacher = team.find(caller.class?.subscriber.teacher);
     if (teacher === null) return refused('not-instructor');
     const found = findMeeting(meetings, meeting);
     if (found === undefined) return refused('unknown-meeting');
     const view = meetingView(state, found, teacher.sections);
     if (found.number === null) return { ok: true, meeting: view };
-    const everyone = attendanceAt(protocols, await archive.recallAll({ meeting: found.number }), names, found.number);
+    const everyone = attendanceAt(
+      protocols,
+      await archive.recallAll({ meeting: found.number }),
+      personalData,
+      found.number,
+    );
     const students = everyone.filter(({ record }) => access.sees(teacher, record));
-    const votes = classroom.reasons.addTo(view.votes, (student) => access.sees(teacher, student), names.of);
+    const votes = classroom.reasons.addTo(view.votes, (student) => access.sees(teacher, student), personalData.of);
     return { ok: true, meeting: { ...view, students, votes } };
   }),
 
-  discussion: asInstructor(({ state, names, reasons }, { others }, { sees }) => {
-    const counted = withCountedVotes(state, names.register);
+  discussion: asInstructor(({ state, personalData, reasons }, { others }, { sees }) => {
+    const counted = withCountedVotes(state, personalData.register);
     const visible = (notes: DiscussionNotes): DiscussionNotes => ({
       ...narrowed(notes, sees),
       votes: notes.votes.filter(({ student }) => sees(student)),
@@ -88,10 +93,10 @@ export const MEETINGS_HANDLERS = {
       (await reasons.show(student, discussion, line)) ?? { ok: true },
   ),
 
-  ticketAnswers: asInstructor(({ protocols, state, names }, { cell }, { sees }) => {
+  ticketAnswers: asInstructor(({ protocols, state, personalData }, { cell }, { sees }) => {
     const { outline } = meetingProtocol(protocols, state);
     const holderOf = (student: string): string => {
-      const record = names.recordOf(student);
+      const record = personalData.recordOf(student);
       return (record && ticketHolderIn(state, record)) ?? student;
     };
     const holders = new Map([...state.students.keys()].filter(sees).map((student) => [student, holderOf(student)]));

@@ -36,7 +36,7 @@ export const WHOLE_HANDLERS = {
     const classroom = await caller.deps.classes.find(code);
     if (classroom === null) return refused('bad-token');
     const hash = hashToken(token);
-    const device = classroom.names.deviceWith(hash);
+    const device = classroom.personalData.deviceWith(hash);
     const who =
       classroom.whoHas(hash) ?? (device && (await classroom.admission.bringIn(device))) ?? refused('bad-token');
     if (typeof who !== 'string') return who;
@@ -72,7 +72,7 @@ export const WHOLE_HANDLERS = {
   teach: asInstructor((classroom, { id, command, step }, { author }) => {
     const groups = command.type === 'assign' ? [command, ...(('practice' in command && command.practice) || [])] : [];
     const chosen = groups.flatMap(({ records = [] }) => records);
-    if (chosen.some((id) => classroom.names.recordOf(id) === null)) return refused('unknown-student');
+    if (chosen.some((id) => classroom.personalData.recordOf(id) === null)) return refused('unknown-student');
     const signed = command.type === 'correct-key' ? { ...command, author } : command;
     return respondTo((answer) => classroom.teach(id, signed, answer, step));
   }),

@@ -40,7 +40,7 @@ import { countedHomework } from '#shared/class/homework/counted-homework.ts';
 
 interface NamedClass {
   readonly state: HomeworkState;
-  readonly names: { readonly participant: (who: string) => Pick<AttemptView, 'name' | 'record' | 'key'> };
+  readonly personalData: { readonly participant: (who: string) => Pick<AttemptView, 'name' | 'record' | 'key'> };
 }
 
 const VIEWS = memo<AssignmentView>();
@@ -188,14 +188,14 @@ const workOf = (homework: Homework, concepts?: readonly Concept[]) =>
 /** The worksheets in the order they started. Null unless the assignment has questions or puzzles. */
 export function worksheetResults(
   protocols: Outlined,
-  { state, names }: NamedClass,
+  { state, personalData }: NamedClass,
   number: number,
 ): readonly WorksheetResult[] | null {
   const assignment = assignmentIn(state, number);
   if (assignment === null || !('task' in assignment)) return null;
   return worksheetsAt(state, number).map((sheet) => ({
     person: sheet.person,
-    ...names.participant(sheet.person),
+    ...personalData.participant(sheet.person),
     begun: sheet.at,
     ...(assignment.task.kind === 'course' && { solved: sheet.solved }),
     ...worksheetScore(protocols, state, assignment.task, sheet),
@@ -203,13 +203,13 @@ export function worksheetResults(
 }
 
 /** The attempts in the order they started. Null if there is no such assignment. */
-export function attemptViews({ state, names }: NamedClass, number: number): readonly AttemptView[] | null {
+export function attemptViews({ state, personalData }: NamedClass, number: number): readonly AttemptView[] | null {
   const assignment = assignmentIn(state, number);
   if (assignment === null) return null;
   const script = 'task' in assignment ? undefined : assignment.script;
   return attemptsAt(state, number).map((attempt): AttemptView => ({
     person: attempt.person,
-    ...names.participant(attempt.person),
+    ...personalData.participant(attempt.person),
     number: attempt.number,
     role: attempt.role,
     room: attempt.room,

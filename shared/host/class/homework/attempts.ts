@@ -33,7 +33,7 @@ import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
 import type { HomeworkWorkers, WorkRequest } from './identities.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { HomeworkLog } from './types.ts';
 
 export interface AttemptRequest extends WorkRequest {
@@ -51,16 +51,22 @@ interface AttemptGame {
 
 export class Attempts {
   readonly #log: HomeworkLog;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #rooms: ClassRooms;
   readonly #workers: HomeworkWorkers;
   readonly #deps: ClassDeps;
   /** Whether `scoreOld` has already looked for attempts that a stopped server left unscored. */
   #looked = false;
 
-  constructor(log: HomeworkLog, names: ClassNames, rooms: ClassRooms, workers: HomeworkWorkers, deps: ClassDeps) {
+  constructor(
+    log: HomeworkLog,
+    personalData: PersonalData,
+    rooms: ClassRooms,
+    workers: HomeworkWorkers,
+    deps: ClassDeps,
+  ) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#rooms = rooms;
     this.#workers = workers;
     this.#deps = deps;
@@ -152,7 +158,7 @@ export class Attempts {
     for (const member of this.#log.decided.members.get(room.code)?.keys() ?? []) room.classControl.rekey(member, token);
     const [as, seat] = role === 'red' ? (['red', null] as const) : (['player', role] as const);
     const wanted = [{ student: person, token, as, seat }];
-    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(person) })));
+    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#personalData.of(person) })));
     this.#rooms.noteMembers(room, wanted);
     return room.classControl.begin('attempt');
   }

@@ -17,7 +17,7 @@ import type { Introduction, Newcomer } from '#shared/class/people/devices/newcom
 import { partIn, type StoredRecord, type StudentRecord } from '#shared/class/people/records/records.ts';
 import { refused, type Refused, type WireRefusal } from '#shared/wire/refusal.ts';
 import type { Admission, PlacedName } from '../people/admission.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { HomeworkLog } from './types.ts';
 import type { OfType } from '#shared/class/base/part.ts';
@@ -50,13 +50,13 @@ export interface Worker {
 
 export class HomeworkWorkers {
   readonly #log: HomeworkLog;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #admission: Admission;
   readonly #deps: ClassDeps;
 
-  constructor(log: HomeworkLog, names: ClassNames, admission: Admission, deps: ClassDeps) {
+  constructor(log: HomeworkLog, personalData: PersonalData, admission: Admission, deps: ClassDeps) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#admission = admission;
     this.#deps = deps;
   }
@@ -65,18 +65,18 @@ export class HomeworkWorkers {
   termsOf(record: StudentRecord | null, part: DevicePart | null, assignment: number): WorkTerms {
     const mayBeLate = isProvisional(part);
     const extension = part?.unknown && !mayBeLate ? undefined : extensionOf(record, assignment);
-    return { extension, section: record && this.#names.sectionOf(record.id), mayBeLate };
+    return { extension, section: record && this.#personalData.sectionOf(record.id), mayBeLate };
   }
 
   termsOfPerson(person: Person, assignment: number): WorkTerms {
-    const record = this.#names.recordOf(person);
+    const record = this.#personalData.recordOf(person);
     return this.termsOf(record, partIn(record, person), assignment);
   }
 
   /** The worksheet that this token opens. */
   sheetWith(assignment: number, token: string): Worksheet | Refused {
     const sheet = worksheetByToken(this.#log.state, assignment, token);
-    const record = sheet && this.#names.recordOf(sheet.person);
+    const record = sheet && this.#personalData.recordOf(sheet.person);
     const part = sheet && partIn(record, sheet.person);
     if (sheet === null || record === null || part === null) return refused('bad-token');
     // After two devices are paired, they continue only one of their worksheets. A person without a name begins again.
@@ -117,7 +117,7 @@ export class HomeworkWorkers {
       const sheet = this.sheetWith(assignment, caller.worksheet);
       if ('ok' in sheet) return sheet;
       const { person } = sheet;
-      const record = this.#names.recordOf(person);
+      const record = this.#personalData.recordOf(person);
       const by = { trust: trustIn(record, person), record: record?.id ?? '' };
       return {
         person,
@@ -151,13 +151,13 @@ export class HomeworkWorkers {
   }
 
   #deviceOf(caller: Exclude<WorkerCaller, { worksheet: string }>, token: string): Device | null {
-    return deviceIn(this.#names.enrolled(this.#log.decided), 'as' in caller ? caller.as : token);
+    return deviceIn(this.#personalData.enrolled(this.#log.decided), 'as' in caller ? caller.as : token);
   }
 
   #workerOn(device: Device, assignment: number): Worker | Refused {
     const { decided } = this.#log;
     const { held, record, part, hasProof, token } = device;
-    const name = this.#names.nameOfDevice(device) ?? shownIdOf(device);
+    const name = this.#personalData.nameOfDevice(device) ?? shownIdOf(device);
     if (device.student === null && !isAdmissible(decided, record)) return refused('not-on-roster', { name });
     if (!isAssignedTo(decided, assignment, held)) return refused('not-assigned');
     const worker = {
@@ -179,30 +179,30 @@ export class HomeworkWorkers {
     const before = this.#log.decided;
     const starting = this.#log.record(command);
     const isNew = this.#log.decided !== before && newcomer !== undefined;
-    if (isNew) this.#names.reserve(person, newcomer);
+    if (isNew) this.#personalData.reserve(person, newcomer);
     if (isNew && 'is' in newcomer) this.#admission.evictFor(newcomer);
     const refusal = await starting;
-    if (refusal !== null && isNew) this.#names.release(person);
+    if (refusal !== null && isNew) this.#personalData.release(person);
     return refusal;
   }
 
   /** A retry runs this too, in case the store failed or the server stopped the first time. */
   async storeName(person: Person, request: WorkRequest): Promise<void> {
     const { caller } = request;
-    if (this.#names.of(person) === null && !this.#log.decided.deleted.has(person)) {
+    if (this.#personalData.of(person) === null && !this.#log.decided.deleted.has(person)) {
       const found = this.find(request);
       const typed = 'name' in caller && { name: caller.name };
       if (!('ok' in found) && found.newcomer !== undefined)
-        this.#names.reserve(person, { ...found.newcomer, ...typed });
+        this.#personalData.reserve(person, { ...found.newcomer, ...typed });
     }
-    await this.#names.set(person, this.#names.of(person));
+    await this.#personalData.set(person, this.#personalData.of(person));
   }
 
   #doing(assignment: number): Doing {
     return {
-      ...this.#names.enrolled(this.#log.decided),
+      ...this.#personalData.enrolled(this.#log.decided),
       protocols: this.#deps.protocols,
-      nameOf: this.#names.of,
+      nameOf: this.#personalData.of,
       assignment,
     };
   }

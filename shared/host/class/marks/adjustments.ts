@@ -12,7 +12,7 @@ import { isRegisterFull } from '#shared/class/people/records/stored-records.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { hasLegacyGrades } from '#shared/class/meetings/rooms/games.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Authorship } from '#shared/class/people/team.ts';
 import { excusesFor } from '#shared/class/marks/whose-work/counted-work.ts';
@@ -24,15 +24,15 @@ type Excuse = Extract<RecordCommand, { type: 'excuse' }>;
 
 export class MarkAdjustments {
   readonly #log: MarksLog;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #enrolment: Enrolment<MarksInternalCommand>;
   readonly #deps: ClassDeps;
   /** Excuses run one at a time, because a new mark is computed from the durable state, which must include all earlier ones. */
   readonly #excusesInTurn = oneAtATime();
 
-  constructor(log: MarksLog, names: ClassNames, enrolment: Enrolment<MarksInternalCommand>, deps: ClassDeps) {
+  constructor(log: MarksLog, personalData: PersonalData, enrolment: Enrolment<MarksInternalCommand>, deps: ClassDeps) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#enrolment = enrolment;
     this.#deps = deps;
   }
@@ -58,7 +58,7 @@ export class MarkAdjustments {
     author: Authorship,
   ): Promise<Refused | null> {
     const isAdding = cells.some(({ changes }) => Object.values(changes).some((value) => value !== null));
-    if (isAdding && isRegisterFull(this.#names.register)) return refused('log-full');
+    if (isAdding && isRegisterFull(this.#personalData.register)) return refused('log-full');
     // Edits are queued, so a conflict can be ruled out only when this one runs.
     let refusal: Refused | null = null;
     const edit: Edit = (register) => {

@@ -21,7 +21,7 @@ import {
   type StudentRecord,
 } from '#shared/class/people/records/records.ts';
 import { refused, type Refused, type WireRefusal } from '#shared/wire/refusal.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Enrolment } from '../people/enrolment.ts';
@@ -33,7 +33,7 @@ import type { MarksState } from '#shared/class/marks/types.ts';
 
 interface ClassParts {
   readonly log: MarksLog;
-  readonly names: ClassNames;
+  readonly personalData: PersonalData;
   readonly presence: ClassPresence;
   readonly enrolment: Enrolment;
   readonly term: TermTracker;
@@ -72,14 +72,15 @@ export class DeviceCommands {
   }
 
   async #approve(who: string, author: Authorship): Promise<Refused | null> {
-    const { names, enrolment } = this.#class;
-    const wasLockedOut = partIn(names.recordOf(who), who)?.lockedOut;
+    const { personalData, enrolment } = this.#class;
+    const wasLockedOut = partIn(personalData.recordOf(who), who)?.lockedOut;
     const refusal = await enrolment.tryEdit((enrolled) =>
       recordOf(enrolled.register, who) === null
         ? 'unknown-student'
         : signed(withApproval(enrolled, who), who, { ...author, action: 'approve' }),
     );
-    if (refusal === null && wasLockedOut) this.#welcome(pairedWithPseudonym(names.register, who)?.pseudonyms ?? []);
+    if (refusal === null && wasLockedOut)
+      this.#welcome(pairedWithPseudonym(personalData.register, who)?.pseudonyms ?? []);
     return refusal;
   }
 
@@ -99,7 +100,7 @@ export class DeviceCommands {
   }
 
   async #moveWork({ record, who, to }: CommandOf<'move-work'>, author: Authorship): Promise<Refused | null> {
-    const { log, names, enrolment } = this.#class;
+    const { log, personalData, enrolment } = this.#class;
     const joined = joinedNow(log.decided, this.#deps.wallTime());
     const change = { ...author, action: 'move-work' } as const;
     const refusal = await enrolment.tryEdit(({ register }) => {
@@ -113,12 +114,12 @@ export class DeviceCommands {
       );
       return signed(signed(given, record, change), who, change);
     });
-    const moved = pairedWithPseudonym(names.register, who);
+    const moved = pairedWithPseudonym(personalData.register, who);
     if (refusal !== null || moved === null) return refusal;
     if (to !== undefined) {
       // Under its old name, the device would lead everybody who types that to the wrong record.
-      const name = nameIn(moved, names.of) ?? moved.id;
-      for (const one of moved.pseudonyms) await enrolment.rename(one, names.labelFor(one, name));
+      const name = nameIn(moved, personalData.of) ?? moved.id;
+      for (const one of moved.pseudonyms) await enrolment.rename(one, personalData.labelFor(one, name));
       return null;
     }
     // A class that admits only its roster keeps nobody who turns out not to be on it.
@@ -129,8 +130,8 @@ export class DeviceCommands {
   }
 
   async #discardWork({ record, who }: CommandOf<'discard-work'>, author: Authorship): Promise<Refused | null> {
-    const { names, enrolment } = this.#class;
-    const device = deviceToTake(names.register, record, who);
+    const { personalData, enrolment } = this.#class;
+    const device = deviceToTake(personalData.register, record, who);
     if (device === null) return refused('changed-meanwhile');
     const refusal = await enrolment.edit(
       (register) => signed(register, record, { ...author, action: 'discard-work' }),
@@ -139,7 +140,7 @@ export class DeviceCommands {
         who: device.pseudonyms,
       },
     );
-    if (refusal === null) await names.forget(device.pseudonyms);
+    if (refusal === null) await personalData.forget(device.pseudonyms);
     return refusal;
   }
 }

@@ -7,7 +7,7 @@ import type { MarksState, MarksInternalCommand } from '#shared/class/marks/types
 import { hasUnstoredGrades } from '#shared/class/meetings/rooms/games.ts';
 import type { Refused } from '#shared/wire/refusal.ts';
 import { classStream } from '../../base/stream-names.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { ClassDeps } from '../base/deps.ts';
@@ -22,16 +22,16 @@ export class TermTracker {
   readonly #log: MarksLog;
   readonly #presence: ClassPresence;
   readonly #marker: GameMarker;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #deps: ClassDeps;
   /** The sitting of another section that each student was turned away from. After a restart, they must ask again. */
   readonly #turnedAway = new Map<Student, number>();
 
-  constructor(log: MarksLog, presence: ClassPresence, marker: GameMarker, names: ClassNames, deps: ClassDeps) {
+  constructor(log: MarksLog, presence: ClassPresence, marker: GameMarker, personalData: PersonalData, deps: ClassDeps) {
     this.#log = log;
     this.#presence = presence;
     this.#marker = marker;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#deps = deps;
   }
 
@@ -39,7 +39,7 @@ export class TermTracker {
   welcome(student: Student, sitsIn = false): void {
     const { decided } = this.#log;
     if (!decided.absent.has(student)) return;
-    if (!sitsIn && isGuest(sittingOf(decided), this.#names.sectionOf(student))) {
+    if (!sitsIn && isGuest(sittingOf(decided), this.#personalData.sectionOf(student))) {
       this.#turnedAway.set(student, decided.meeting);
       return;
     }
@@ -63,7 +63,8 @@ export class TermTracker {
     const presence = this.#presence;
     if (decided.plan.since !== null) return;
     // Before the first meeting, students can visit from home only through personal links.
-    const hasLinks = (): boolean => [...this.#names.register.stored.values()].some(({ link }) => link !== undefined);
+    const hasLinks = (): boolean =>
+      [...this.#personalData.register.stored.values()].some(({ link }) => link !== undefined);
     if (decided.meeting === 1 && !hasLinks()) return;
     const students = [...decided.students].flatMap(([student, { place }]) =>
       place === null && !presence.wasJustHere(student) ? [student] : [],

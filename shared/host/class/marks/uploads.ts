@@ -4,16 +4,16 @@ import type { Authorship } from '#shared/class/people/team.ts';
 import { isRegisterFull } from '#shared/class/people/records/stored-records.ts';
 import { isStaleUpload, withoutColumn, withUpload, type UploadCommand } from '#shared/class/marks/uploaded-marks.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { MarksLog } from './types.ts';
 
 export class GradebookUploads {
   readonly #log: MarksLog;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
 
-  constructor(log: MarksLog, names: ClassNames) {
+  constructor(log: MarksLog, personalData: PersonalData) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
   }
 
   async run(
@@ -29,7 +29,7 @@ export class GradebookUploads {
 
   async #drop(column: ColumnId): Promise<Refused | null> {
     const refusal = await this.#log.record({ type: 'set-upload', column, changes: { gone: true } });
-    if (refusal === null) await this.#names.change((register) => withoutColumn(register, column));
+    if (refusal === null) await this.#personalData.change((register) => withoutColumn(register, column));
     return refusal;
   }
 
@@ -41,8 +41,8 @@ export class GradebookUploads {
   ): Promise<Refused | null> {
     const { marks, outOf } = command;
     const scale = outOf === undefined ? {} : { outOf };
-    if (isRegisterFull(this.#names.register)) return refused('log-full');
-    if (isStaleUpload(this.#names.register, column, marks)) return refused('changed-meanwhile');
+    if (isRegisterFull(this.#personalData.register)) return refused('log-full');
+    if (isStaleUpload(this.#personalData.register, column, marks)) return refused('changed-meanwhile');
     const from = this.#log.decided.marking.uploads?.find(({ id }) => id === column)?.outOf ?? 100;
     const refusal = await this.#log.record(
       command.type === 'add'
@@ -51,7 +51,7 @@ export class GradebookUploads {
     );
     if (refusal !== null) return refusal;
     let isStored = false as boolean;
-    await this.#names.change((register) => {
+    await this.#personalData.change((register) => {
       // Check again, because other edits may have run during the write to the log.
       isStored = !isStaleUpload(register, column, marks);
       return isStored ? withUpload(register, column, from, command, author) : register;

@@ -8,7 +8,7 @@ import type { MeetingsState } from '#shared/class/meetings/types.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { isNight } from '#shared/engine/game/mode.ts';
 import type { Room } from '../../room/room.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import { isSameJson } from '#shared/wire/json-patch.ts';
@@ -36,15 +36,15 @@ export class ClassRooms {
   /** The rooms whose last load failed. */
   readonly unreadable = new Set<string>();
   readonly #log: MeetingsLog;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #presence: ClassPresence;
   readonly #hooks: Hooks;
   readonly #deps: ClassDeps;
   readonly #battles: ClassBattles;
 
-  constructor(log: MeetingsLog, names: ClassNames, presence: ClassPresence, hooks: Hooks, deps: ClassDeps) {
+  constructor(log: MeetingsLog, personalData: PersonalData, presence: ClassPresence, hooks: Hooks, deps: ClassDeps) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#presence = presence;
     this.#hooks = hooks;
     this.#deps = deps;
@@ -151,7 +151,7 @@ export class ClassRooms {
       const token = wanted.find((one) => one.student === student)?.token;
       if (token !== undefined) room.classControl.rekey(member, token);
     }
-    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(one.student) })));
+    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#personalData.of(one.student) })));
     this.noteMembers(room, wanted);
     // Pause as soon as a pause is decided, but resume only once the resumption is durable.
     if ([state, decided].some((one) => areGamesPaused(one.plan))) room.classControl.freeze();

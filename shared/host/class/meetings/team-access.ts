@@ -5,7 +5,7 @@ import { teacherByToken } from '#shared/class/people/students.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { RoomAccess } from '../../room/room-view.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import { isMeetingOn, sittingOf, sittingsAttended } from '#shared/class/meetings/sittings.ts';
 import type { Sitting } from '#shared/class/base/sections.ts';
@@ -14,20 +14,20 @@ import type { MeetingsLog } from './types.ts';
 
 export class TeamAccess {
   readonly #log: MeetingsLog;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #deps: ClassDeps;
 
-  constructor(log: MeetingsLog, names: ClassNames, deps: ClassDeps) {
+  constructor(log: MeetingsLog, personalData: PersonalData, deps: ClassDeps) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#deps = deps;
   }
 
   /** `student` is a pseudonym or a record's id. One with no roster entry or section is visible to the sections they attended. */
   sees({ sections }: Teacher, student: string): boolean {
     if (sections === null) return true;
-    const section = this.#names.sectionOf(student);
-    const record = this.#names.recordOf(student);
+    const section = this.#personalData.sectionOf(student);
+    const record = this.#personalData.recordOf(student);
     if (section !== null || record?.listed !== null) return sections.includes(section ?? '');
     return record.pseudonyms
       .flatMap((who) => sittingsAttended(this.#log.state, who))

@@ -29,7 +29,7 @@ import {
 } from '#shared/class/people/records/records.ts';
 import { withoutNumber } from '#shared/engine/room/names.ts';
 import { nameTakenRefusal, refused, type Refused } from '#shared/wire/refusal.ts';
-import type { ClassNames } from './personal-data.ts';
+import type { PersonalData } from './personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import { withDoubt } from '#shared/class/people/devices/doubts.ts';
@@ -45,7 +45,7 @@ const DEVICES_PER_PLACE = 3;
 
 export class Admission {
   readonly #log: PeopleLog;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #enrolment: Enrolment;
   readonly #pairing: Pairing;
   readonly #hooks: PeopleHooks;
@@ -53,14 +53,14 @@ export class Admission {
 
   constructor(
     log: PeopleLog,
-    names: ClassNames,
+    personalData: PersonalData,
     enrolment: Enrolment,
     pairing: Pairing,
     hooks: PeopleHooks,
     deps: ClassDeps,
   ) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#enrolment = enrolment;
     this.#pairing = pairing;
     this.#hooks = hooks;
@@ -72,8 +72,8 @@ export class Admission {
     const { decided } = this.#log;
     const { name } = said;
     const placed = placeName(
-      this.#names.enrolled(decided),
-      this.#names.typed,
+      this.#personalData.enrolled(decided),
+      this.#personalData.typed,
       said,
       this.joinedNow(),
       this.#hooks.workLookup(),
@@ -88,7 +88,9 @@ export class Admission {
       case 'unlisted':
         return refused(said.identifier === null ? 'which-student' : 'not-on-roster', { name });
       case 'taken': {
-        const labels = placed.by.flatMap(({ pseudonyms }) => pseudonyms.flatMap((who) => this.#names.of(who) ?? []));
+        const labels = placed.by.flatMap(({ pseudonyms }) =>
+          pseudonyms.flatMap((who) => this.#personalData.of(who) ?? []),
+        );
         return nameTakenRefusal(name, [...new Set(labels)]);
       }
       default:
@@ -102,13 +104,13 @@ export class Admission {
 
   /** Whether this token is a student's, or is about to be. */
   expects(token: string): boolean {
-    return deviceIn(this.#names.enrolled(this.#log.decided), token) !== null;
+    return deviceIn(this.#personalData.enrolled(this.#log.decided), token) !== null;
   }
 
   /** Joins a meeting by name. A retry after a lost response returns the same student. */
   async attend(said: Introduction, token: string): Promise<Student | Refused> {
     const { decided } = this.#log;
-    const known = deviceIn(this.#names.enrolled(decided), token);
+    const known = deviceIn(this.#personalData.enrolled(decided), token);
     const placed = this.place(said, token);
     if (known?.student) return this.#complete(known.student, 'ok' in placed ? { name: said.name, part: null } : placed);
     if (known !== null) return isLockedOut(decided, known) ? refused('class-locked') : this.bringIn(known);
@@ -121,7 +123,7 @@ export class Admission {
   /** Gives a device that has only done homework a student for meetings. They are absent until they enter the class. */
   async bringIn(device: Device): Promise<Student | Refused> {
     const { own, record, part, hasProof, token } = device;
-    const name = this.#names.nameOfDevice(device);
+    const name = this.#personalData.nameOfDevice(device);
     const { decided } = this.#log;
     // A link that inherits nothing yet, or whose student has left, must sign in first.
     if (name === null || own.pseudonyms.length === 0 || leftAs(decided, device) !== null) return refused('bad-token');
@@ -149,7 +151,7 @@ export class Admission {
 
   /** One who `isExpected` gets a place even if no idle guest can give one up. */
   #makeRoom(isExpected: boolean): Refused | null {
-    const enrolled = this.#names.enrolled(this.#log.decided);
+    const enrolled = this.#personalData.enrolled(this.#log.decided);
     if (!isClassFull(enrolled, this.#deps.limits.students)) return null;
     const guest = idleGuestIn(enrolled, this.#hooks.workLookup());
     if (guest !== null) this.#log.runInternal({ type: 'deleted', who: guest.pseudonyms });
@@ -169,22 +171,23 @@ export class Admission {
     const student = back ?? `s${decided.arrived + 1}`;
     const arriving = this.#log.record({ type: 'arrive', token, student: back, fromHome });
     const isNew = this.#log.decided !== decided && back === null;
-    if (isNew) this.#names.reserve(student, newcomer);
+    if (isNew) this.#personalData.reserve(student, newcomer);
     const refusal = await arriving;
-    if (refusal !== null && isNew) this.#names.release(student);
+    if (refusal !== null && isNew) this.#personalData.release(student);
     return refusal ?? this.#storeName(student, newcomer);
   }
 
   /** A retry stores the name again, in case the store failed or the server stopped the first time. */
   async #complete(student: Student, newcomer: Newcomer): Promise<Student | Refused> {
-    if (this.#names.of(student) === null) this.#names.reserve(student, newcomer);
+    if (this.#personalData.of(student) === null) this.#personalData.reserve(student, newcomer);
     const refusal = await new Promise<Refused | null>((resolve) => this.#log.writer.wait(resolve));
     return refusal ?? this.#storeName(student, newcomer);
   }
 
   async #storeName(student: Student, { name }: Newcomer): Promise<Student> {
     // A later arrival may have evicted them already.
-    if (!this.#log.decided.deleted.has(student)) await this.#enrolment.rename(student, this.#names.of(student) ?? name);
+    if (!this.#log.decided.deleted.has(student))
+      await this.#enrolment.rename(student, this.#personalData.of(student) ?? name);
     return student;
   }
 
@@ -192,7 +195,7 @@ export class Admission {
   async mayAttend(device: Device): Promise<boolean> {
     if (isLockedOut(this.#log.decided, device)) return false;
     if (device.part.lockedOut)
-      await this.#names.change((register) =>
+      await this.#personalData.change((register) =>
         withFields(register, partsOfDevice(register, device.own.pseudonyms[0] ?? ''), { lockedOut: undefined }),
       );
     return true;
@@ -202,13 +205,13 @@ export class Admission {
   async declareNamesake(device: Device): Promise<{ readonly flagged?: true } | Refused> {
     const { own, record, part } = device;
     const { decided } = this.#log;
-    if (this.#names.provisionalField(device).provisional === undefined) return {};
+    if (this.#personalData.provisionalField(device).provisional === undefined) return {};
     if (this.#hooks.hasHandedIn(own)) {
       if (part.doubt !== undefined) return { flagged: true };
       const doubted = (register: Register) => withDoubt(register, partsHeldWith(record, part), 'namesake');
       return (await this.#enrolment.edit(doubted)) ?? { flagged: true };
     }
-    if (decided.listedOnly) return refused('not-on-roster', { name: this.#names.nameOfDevice(device) ?? '' });
+    if (decided.listedOnly) return refused('not-on-roster', { name: this.#personalData.nameOfDevice(device) ?? '' });
     // Its student takes a place of their own from now on.
     const [who = ''] = own.pseudonyms;
     const refusal =
@@ -221,17 +224,17 @@ export class Admission {
   /** Forgets a device that has given up its name without doing anything under it. If it was all that made a student, they go too. */
   async dropName(device: Device): Promise<{ readonly dropped?: true } | Refused> {
     const { pseudonyms } = device.own;
-    if (!isDisposable(this.#names.enrolled(this.#log.decided), device, this.#hooks.workLookup())) return {};
+    if (!isDisposable(this.#personalData.enrolled(this.#log.decided), device, this.#hooks.workLookup())) return {};
     const refusal = await this.#log.record({ type: 'deleted', who: pseudonyms });
-    if (refusal === null) await this.#names.forget(pseudonyms);
+    if (refusal === null) await this.#personalData.forget(pseudonyms);
     return refusal ?? { dropped: true };
   }
 
   /** Notes that the student has shown their link, and settles what it inherits. */
   async confirm({ token: link }: Device, inheritance: Inheritance = {}): Promise<Refused | null> {
     const shown = (enrolled: Enrolled): Register => withLinkShown(enrolled, link, inheritance);
-    if (shown(this.#names.enrolled()) === this.#names.register) return null;
-    const browser = this.#names.deviceWith(inheritance.token ?? '');
+    if (shown(this.#personalData.enrolled()) === this.#personalData.register) return null;
+    const browser = this.#personalData.deviceWith(inheritance.token ?? '');
     const refusal = await this.#enrolment.tryEdit(shown);
     if (refusal === null && browser !== null) await this.#pairing.afterPairing(browser.own.pseudonyms);
     return refusal;
@@ -239,17 +242,17 @@ export class Admission {
 
   /** Admits the owner of a personal link, whose hash is `token`. It gets into a locked or a full class too. */
   async signIn(token: string, inheritance: Inheritance): Promise<Refused | null> {
-    const before = this.#names.deviceWith(token);
+    const before = this.#personalData.deviceWith(token);
     if (before === null) return refused('bad-personal-link');
     const { record } = before;
-    const name = nameIn(record, this.#names.of) ?? record.id;
+    const name = nameIn(record, this.#personalData.of) ?? record.id;
     if (!isAdmissible(this.#log.decided, record)) return refused('not-on-roster', { name });
-    const isAsked = typedUnder(this.#names.enrolled(), before, inheritance.token).length > 0;
+    const isAsked = typedUnder(this.#personalData.enrolled(), before, inheritance.token).length > 0;
     const refusal = isAsked ? await this.confirm(before, inheritance) : null;
     if (refusal !== null) return refusal;
 
     const { decided } = this.#log;
-    const device = deviceIn(this.#names.enrolled(decided), token);
+    const device = deviceIn(this.#personalData.enrolled(decided), token);
     if (device === null) return refused('bad-personal-link');
     const back = leftAs(decided, device);
     const newcomer = { name, part: device.part, fields: { confirmed: true } } as const;
@@ -264,11 +267,11 @@ export class Admission {
    * or a seat, the roster's spelling would confirm a stranger's guess at a name, or reveal whose identifier they typed.
    */
   async #adoptRosterName(student: Student): Promise<null> {
-    const entry = this.#names.recordOf(student)?.listed?.entry;
-    const typed = withoutNumber(this.#names.of(student) ?? '');
+    const entry = this.#personalData.recordOf(student)?.listed?.entry;
+    const typed = withoutNumber(this.#personalData.of(student) ?? '');
     if (entry === undefined || typed === entry.name) return null;
     if (isRespelling(typed, entry.name) || isIdentifierOf(entry, typed))
-      await this.#enrolment.rename(student, this.#names.labelFor(student, entry.name));
+      await this.#enrolment.rename(student, this.#personalData.labelFor(student, entry.name));
     return null;
   }
 }

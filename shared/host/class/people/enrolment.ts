@@ -21,7 +21,7 @@ import {
 import { UNLISTED, type RosterUpload, type StudentKey } from '#shared/class/people/roster/roster.ts';
 import { MAX_NAMES, sameName, withoutNumber } from '#shared/engine/room/names.ts';
 import { refused, type Refused, type WireRefusal } from '#shared/wire/refusal.ts';
-import type { ClassNames } from './personal-data.ts';
+import type { PersonalData } from './personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import { isConfirmed, linksIn, REVOKED, withoutDevices, type Enrolled } from '#shared/class/people/devices/devices.ts';
 import {
@@ -40,13 +40,13 @@ export type Edit = (register: Register) => Register;
 /** `Command`: the commands of higher subjects that an edit may log first. */
 export class Enrolment<Command = never> {
   readonly #log: EnrolmentLog<Command>;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #hooks: PeopleHooks;
   readonly #deps: ClassDeps;
 
-  constructor(log: EnrolmentLog<Command>, names: ClassNames, hooks: PeopleHooks, deps: ClassDeps) {
+  constructor(log: EnrolmentLog<Command>, personalData: PersonalData, hooks: PeopleHooks, deps: ClassDeps) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#hooks = hooks;
     this.#deps = deps;
   }
@@ -56,7 +56,7 @@ export class Enrolment<Command = never> {
    * identifier is left out, or the answer would reveal whose identifier it is.
    */
   studentsAmong(records: readonly StudentRecord[], name: string): readonly Student[] {
-    const label = (who: string): string => this.#names.of(who) ?? '';
+    const label = (who: string): string => this.#personalData.of(who) ?? '';
     const isDisguised = ({ listed }: StudentRecord, who: string): boolean =>
       listed !== null && !sameName(label(who), name) && isIdentifierOf(listed.entry, label(who));
     return records
@@ -66,30 +66,30 @@ export class Enrolment<Command = never> {
 
   /** Null deletes the name, here and in every room. */
   async rename(who: string, name: string | null): Promise<void> {
-    await this.#names.set(who, name);
+    await this.#personalData.set(who, name);
     const token = this.#log.state.students.get(who)?.token;
     if (token !== undefined) await this.#hooks.renameInRooms(token, name);
   }
 
   /** Numbers the name of pseudonyms that have left a record, so that its student can have the plain one. */
   async yieldName(pseudonyms: readonly string[]): Promise<void> {
-    const label = this.#names.of(pseudonyms[0] ?? '');
+    const label = this.#personalData.of(pseudonyms[0] ?? '');
     if (label === null) return;
-    const numbered = this.#names.numbered(label);
+    const numbered = this.#personalData.numbered(label);
     for (const who of pseudonyms) await this.rename(who, numbered);
   }
 
   /** Drops the number from the name of pseudonyms that have joined their record, unless another student has that name. */
   async takeName(pseudonyms: readonly string[]): Promise<void> {
     for (const who of pseudonyms) {
-      const label = this.#names.of(who);
-      if (label !== null) await this.rename(who, this.#names.labelFor(who, withoutNumber(label)));
+      const label = this.#personalData.of(who);
+      if (label !== null) await this.rename(who, this.#personalData.labelFor(who, withoutNumber(label)));
     }
   }
 
   /** Takes a pseudonym's student off the roster, and deletes their identifiers and their account. An unknown device's doesn't. */
   unlist(who: string): Promise<void> {
-    return this.#names.change((register) => {
+    return this.#personalData.change((register) => {
       const record = recordOf(register, who);
       const parts = record === null || partIn(record, who)?.unknown ? [] : record.parts;
       return withRecords(
@@ -101,8 +101,8 @@ export class Enrolment<Command = never> {
 
   /** Matches a pseudonym to a roster entry. A student who wasn't on the roster moves to that entry with all their work. */
   async match(who: string, key: StudentKey, name: string): Promise<Refused | null> {
-    const own = this.#names.recordOf(who);
-    const target = recordsIn(this.#names.register).find(({ listed }) => listed?.key === key);
+    const own = this.#personalData.recordOf(who);
+    const target = recordsIn(this.#personalData.register).find(({ listed }) => listed?.key === key);
     if (key !== UNLISTED && target === undefined) return refused('not-on-roster', { name });
     if (target === undefined) return own?.listed === null ? null : this.#separate(who);
     if (own === null || own.id === target.id) return null;
@@ -121,15 +121,15 @@ export class Enrolment<Command = never> {
   }
 
   /** A dry run of a roster upload. Nothing is stored. */
-  tryUpload({ entries, mode, corrections }: RosterUpload, register = this.#names.register) {
+  tryUpload({ entries, mode, corrections }: RosterUpload, register = this.#personalData.register) {
     const next = withRoster(
       withCorrections(register, corrections),
-      this.#names.of,
+      this.#personalData.of,
       entries,
       mode,
       this.#hooks.joinedNow(),
     );
-    const effect = rosterEffect(this.#log.decided, register, next, this.#names.of);
+    const effect = rosterEffect(this.#log.decided, register, next, this.#personalData.of);
     if (effect.total > MAX_NAMES) return refused('roster-full', { most: MAX_NAMES });
     return { ok: true, next, effect, digest: digestOf(effect) } as const;
   }
@@ -151,13 +151,13 @@ export class Enrolment<Command = never> {
     newLink: () => string,
   ): Promise<readonly { readonly record: RecordId; readonly link: string }[] | Refused> {
     const lacking = (register: Register) => recordsIn(register).filter((record) => personalLinkOf(record) === null);
-    const isComplete = lacking(this.#names.register).length === 0;
+    const isComplete = lacking(this.#personalData.register).length === 0;
     const refusal = isComplete
       ? null
       : await this.edit((register) => withNewLinks(register, lacking(register), newLink));
     return (
       refusal ??
-      recordsIn(this.#names.register).flatMap((record) => {
+      recordsIn(this.#personalData.register).flatMap((record) => {
         const link = personalLinkOf(record);
         return link === null ? [] : [{ record: record.id, link }];
       })
@@ -165,10 +165,10 @@ export class Enrolment<Command = never> {
   }
 
   async replaceLink(id: RecordId, newLink: () => string): Promise<Refused | null> {
-    const signOut = () => ({ type: 'signed-out', people: this.#names.recordOf(id)?.pseudonyms ?? [] }) as const;
-    const record = this.#names.recordOf(id);
+    const signOut = () => ({ type: 'signed-out', people: this.#personalData.recordOf(id)?.pseudonyms ?? [] }) as const;
+    const record = this.#personalData.recordOf(id);
     // Whoever had the link could pair other devices, so all of them are signed out if it was ever used.
-    const isUsed = record !== null && isConfirmed(this.#names.enrolled(), record);
+    const isUsed = record !== null && isConfirmed(this.#personalData.enrolled(), record);
     const edit: Edit = (register) => {
       const relinked = withNewLinks(register, [recordOf(register, id) ?? []].flat(), newLink);
       return isUsed ? withoutDevices(relinked, id) : relinked;
@@ -181,7 +181,10 @@ export class Enrolment<Command = never> {
   /** No record says which device opened a worksheet or attempt, so all the student's devices are signed out. */
   async split({ id }: StudentRecord, who: string): Promise<Refused | null> {
     const signOut = () =>
-      ({ type: 'signed-out', people: [...new Set([who, ...(this.#names.recordOf(id)?.pseudonyms ?? [])])] }) as const;
+      ({
+        type: 'signed-out',
+        people: [...new Set([who, ...(this.#personalData.recordOf(id)?.pseudonyms ?? [])])],
+      }) as const;
     const edit: Edit = (register) => separatePseudonym(withoutDevices(register, who), who, this.#hooks.joinedNow());
     // The device may begin homework until its token is revoked.
     return (await this.edit(edit, ...this.#revoke([who]), signOut())) ?? this.#log.record(signOut());
@@ -199,7 +202,9 @@ export class Enrolment<Command = never> {
   }
 
   async merge(from: RecordId, into: RecordId): Promise<Refused | null> {
-    const taken = [from, into].flatMap((id) => this.#names.recordOf(id)?.parts.filter((part) => part.taken) ?? []);
+    const taken = [from, into].flatMap(
+      (id) => this.#personalData.recordOf(id)?.parts.filter((part) => part.taken) ?? [],
+    );
     const refusal = await this.tryEdit(({ register }) => {
       const one = recordOf(register, from);
       const other = recordOf(register, into);
@@ -216,24 +221,24 @@ export class Enrolment<Command = never> {
   ): Promise<Refused | null> {
     let refusal = null as Refused | null;
     const edit: Edit = (register) => {
-      const outcome = decide({ ...this.#names.enrolled(this.#log.decided), register });
+      const outcome = decide({ ...this.#personalData.enrolled(this.#log.decided), register });
       refusal = typeof outcome === 'string' ? refused(outcome) : null;
       return typeof outcome === 'string' ? register : outcome;
     };
-    edit(this.#names.register);
+    edit(this.#personalData.register);
     if (refusal !== null) return refusal;
     return (await this.edit(edit, ...first)) ?? refusal;
   }
 
   /** Every edit writes to the log, which counts as use and reveals if another server has taken the class over. */
   async edit(edit: Edit, ...first: readonly (PeopleInternalCommand | Command)[]): Promise<Refused | null> {
-    const before = this.#names.register;
+    const before = this.#personalData.register;
     const commands = [...first, ...this.#revocations(before, edit(before))];
     const refusal = await this.#record(commands.length > 0 ? commands : [{ type: 'visited' }]);
     if (refusal !== null) return refusal;
-    await this.#names.change(edit);
+    await this.#personalData.change(edit);
     // Somebody may have signed in during the writes.
-    return this.#record(this.#revocations(before, this.#names.register));
+    return this.#record(this.#revocations(before, this.#personalData.register));
   }
 
   async #record(commands: readonly (PeopleInternalCommand | Command)[]): Promise<Refused | null> {
@@ -249,7 +254,7 @@ export class Enrolment<Command = never> {
     const { decided } = this.#log;
     const isSame = (one: Register, id: RecordId, student: Student): boolean =>
       one.stored.get(id)?.link === before.stored.get(id)?.link && recordOf(one, id) === recordOf(one, student);
-    return [...linksIn({ ...this.#names.enrolled(decided), register: before })].flatMap(([token, id]) => {
+    return [...linksIn({ ...this.#personalData.enrolled(decided), register: before })].flatMap(([token, id]) => {
       const student = studentByToken(decided, token);
       const isLost = student !== null && recordOf(next, student) !== null && !isSame(next, id, student);
       return isLost ? this.#revoke([student]) : [];

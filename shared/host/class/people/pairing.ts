@@ -7,7 +7,7 @@ import type { PinOffer } from '#shared/class/people/types.ts';
 import { withPairing } from '#shared/class/people/devices/pairing.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { takeTokens, type TokenBucket } from '../../base/token-bucket.ts';
-import type { ClassNames } from './personal-data.ts';
+import type { PersonalData } from './personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import { tokensIn, studentAmong, pairedWith } from '#shared/class/people/devices/devices.ts';
@@ -24,7 +24,7 @@ type Offered = readonly [by: string, offer: PinOffer];
 
 interface ClassParts {
   readonly log: PeopleLog;
-  readonly names: ClassNames;
+  readonly personalData: PersonalData;
   readonly presence: ClassPresence;
   readonly enrolment: Enrolment;
 }
@@ -68,8 +68,8 @@ export class Pairing {
   }
 
   async redeem(by: string, pin: string, token: string): Promise<Refused | null> {
-    const { names, enrolment } = this.#class;
-    const joining = names.deviceWith(token)?.own.pseudonyms ?? [];
+    const { personalData, enrolment } = this.#class;
+    const joining = personalData.deviceWith(token)?.own.pseudonyms ?? [];
     const used = { type: 'pin-used', by, pin: this.#hashOf(pin), token } as const;
     const refusal = await enrolment.tryEdit((enrolled) => withPairing(enrolled, by, token), used);
     if (refusal === null) await this.afterPairing(joining);
@@ -78,8 +78,8 @@ export class Pairing {
 
   /** Paired devices share one seat and one name. Pages that had entered as another of the pseudonyms enter again. */
   async afterPairing(joined: readonly string[]): Promise<void> {
-    const { log, names, presence, enrolment } = this.#class;
-    const paired = pairedWithPseudonym(names.register, joined[0] ?? '');
+    const { log, personalData, presence, enrolment } = this.#class;
+    const paired = pairedWithPseudonym(personalData.register, joined[0] ?? '');
     if (paired === null) return;
     const kept = studentAmong(log.decided, paired, paired);
     const others = paired.pseudonyms.filter((who) => who !== kept);
@@ -96,14 +96,14 @@ export class Pairing {
 
   /** The offers of the students who have this name, or else of the one whose device has this token. */
   #offeredTo(open: readonly Offered[], token: string, name: string | undefined): readonly Offered[] {
-    const { names } = this.#class;
-    const identity = name === undefined ? null : names.identify({ name, identifier: null });
+    const { personalData } = this.#class;
+    const identity = name === undefined ? null : personalData.identify({ name, identifier: null });
     const users =
       name === undefined
-        ? [names.deviceWith(token)?.record]
-        : names.typed.alike(name).map((who) => names.recordOf(who));
+        ? [personalData.deviceWith(token)?.record]
+        : personalData.typed.alike(name).map((who) => personalData.recordOf(who));
     const records = [...users, ...(identity?.is === 'settled' ? identity.fits : [])].flatMap((one) => one ?? []);
-    const tokens = new Set(records.flatMap((record) => tokensIn(names.enrolled(), record)));
+    const tokens = new Set(records.flatMap((record) => tokensIn(personalData.enrolled(), record)));
     return open.filter(([by]) => tokens.has(by));
   }
 

@@ -31,7 +31,7 @@ import { withEarlierDevices } from '#shared/class/people/devices/earlier-devices
 import { NameIndex } from './typed-names.ts';
 import type { PeopleLog, PeopleHooks } from './types.ts';
 
-export interface StoredNames {
+export interface StoredPersonalData {
   /** By pseudonym. */
   readonly names: ReadonlyMap<string, string>;
   /** The rows of the register. */
@@ -39,11 +39,11 @@ export interface StoredNames {
 }
 
 /** Reads the personal data of a class. Rows that are damaged beyond repair become records that are marked as damaged. */
-export async function readNames(
+export async function readPersonalData(
   { store, log }: ClassDeps,
   code: string,
   pseudonyms: readonly string[],
-): Promise<StoredNames> {
+): Promise<StoredPersonalData> {
   const read = async (stream: string): Promise<CheckedRows> => ({
     intact: await store.names(stream),
     damaged: (await store.damagedNames?.(stream)) ?? new Map(),
@@ -64,7 +64,7 @@ export async function readNames(
   return { names: names.intact, roster: rows };
 }
 
-export class ClassNames {
+export class PersonalData {
   /** A name is added as soon as its owner's arrival is decided, before it is stored. */
   readonly typed: NameIndex;
   readonly #code: string;
@@ -84,7 +84,7 @@ export class ClassNames {
     presence: ClassPresence,
     hooks: PeopleHooks,
     deps: ClassDeps,
-    { names, roster }: StoredNames,
+    { names, roster }: StoredPersonalData,
   ) {
     const { code, state } = log;
     this.#log = log;

@@ -15,7 +15,7 @@ import { MAX_NAMES, tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
-import type { ClassNames } from './personal-data.ts';
+import type { PersonalData } from './personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import type { Admission } from './admission.ts';
@@ -25,16 +25,16 @@ type WaitingCommand = NonNullable<Requests['waitingAccounts']['command']>;
 
 export class StudentAccounts {
   readonly #log: PeopleLog;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #enrolment: Enrolment;
   readonly #admission: Admission;
   readonly #deps: ClassDeps;
   /** Serialises the decisions, because two instructors may decide on the same account at once. */
   readonly #inTurn = oneAtATime();
 
-  constructor(log: PeopleLog, names: ClassNames, enrolment: Enrolment, admission: Admission, deps: ClassDeps) {
+  constructor(log: PeopleLog, personalData: PersonalData, enrolment: Enrolment, admission: Admission, deps: ClassDeps) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#enrolment = enrolment;
     this.#admission = admission;
     this.#deps = deps;
@@ -52,9 +52,10 @@ export class StudentAccounts {
         ? register
         : withWaiting(register, account);
     };
-    const refusal = edit(this.#names.register) === this.#names.register ? null : await this.#enrolment.edit(edit);
+    const refusal =
+      edit(this.#personalData.register) === this.#personalData.register ? null : await this.#enrolment.edit(edit);
     if (refusal !== null) return refusal;
-    const { register } = this.#names;
+    const { register } = this.#personalData;
     const link = linkOfPerson(register, person);
     if (link !== null || findWaitingAccount(register, person) !== null) return link;
     return refused(again ? 'account-declined' : 'class-full');
@@ -62,7 +63,7 @@ export class StudentAccounts {
 
   run(command: WaitingCommand, newLink: () => string): Promise<Refused | null> {
     return this.#inTurn(async () => {
-      const account = findWaitingAccount(this.#names.register, command.person);
+      const account = findWaitingAccount(this.#personalData.register, command.person);
       if (account === null) return refused('changed-meanwhile');
       switch (command.type) {
         case 'match':
@@ -79,7 +80,7 @@ export class StudentAccounts {
 
   /** Links the account to a student. Replacing another account needs a new personal link, because that account has the old one. */
   async #match(account: CampusUser, id: RecordId, replace: boolean, newLink: () => string): Promise<Refused | null> {
-    const found = this.#names.recordOf(id);
+    const found = this.#personalData.recordOf(id);
     if (found === null) return refused('unknown-student');
     const refusal = replace && hasAccount(found) ? await this.#enrolment.replaceLink(found.id, newLink) : null;
     if (refusal !== null) return refusal;
@@ -89,7 +90,7 @@ export class StudentAccounts {
       const isFree = record !== null && !hasAccount(record) && findWaitingAccount(register, account.person) !== null;
       return isFree ? withAccount(register, record.parts[0], account, link) : register;
     });
-    const isTied = this.#names.recordOf(id)?.parts[0].account?.person === account.person;
+    const isTied = this.#personalData.recordOf(id)?.parts[0].account?.person === account.person;
     return unstored ?? (isTied ? null : refused('changed-meanwhile'));
   }
 
@@ -100,7 +101,7 @@ export class StudentAccounts {
     const refusal = await this.#enrolment.edit((register) =>
       findWaitingAccount(register, account.person) === null ? register : withNewRecord(register, account, link),
     );
-    const record = recordWithLink(this.#names.register, link);
+    const record = recordWithLink(this.#personalData.register, link);
     if (refusal !== null || record === null) return refusal ?? refused('changed-meanwhile');
     const student = await this.#admission.arrive(
       { name, part: record.parts[0], fields: { confirmed: true, joined: this.#admission.joinedNow() } },

@@ -8,7 +8,7 @@ import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
 import type { Room } from '../../room/room.ts';
-import type { ClassNames } from './personal-data.ts';
+import type { PersonalData } from './personal-data.ts';
 import type { ClassPresence, ClassViewer } from '../base/presence.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { PeopleLog } from './types.ts';
@@ -17,14 +17,14 @@ type TeamCommand = Requests['team']['command'];
 
 export class Team {
   readonly #log: PeopleLog;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #presence: ClassPresence;
   readonly #deps: ClassDeps;
   readonly #inTurn = oneAtATime();
 
-  constructor(log: PeopleLog, names: ClassNames, presence: ClassPresence, deps: ClassDeps) {
+  constructor(log: PeopleLog, personalData: PersonalData, presence: ClassPresence, deps: ClassDeps) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#presence = presence;
     this.#deps = deps;
   }
@@ -67,14 +67,14 @@ export class Team {
       const others = decided.team?.filter((one) => one.id !== id) ?? [];
       const isTaken = (teacherByToken(decided, link)?.id ?? studentByToken(decided, link) ?? id) !== id;
       if ('token' in command && isTaken) return refused('bad-request', { request: 'team', at: 'command.token' });
-      const name = 'name' in command ? tidyName(command.name) : this.#names.of(id);
+      const name = 'name' in command ? tidyName(command.name) : this.#personalData.of(id);
       if ('name' in command) {
         if (name === null) return refused('bad-name');
-        if (others.some((one) => sameName(this.#names.of(one.id) ?? '', name)))
+        if (others.some((one) => sameName(this.#personalData.of(one.id) ?? '', name)))
           return refused('colleague-exists', { name });
       }
       const refusal = await this.#log.record({ type: 'colleague-set', colleague });
-      if (refusal === null) await this.#names.set(id, command.type === 'forget' ? null : name);
+      if (refusal === null) await this.#personalData.set(id, command.type === 'forget' ? null : name);
       return refusal;
     });
   }

@@ -12,14 +12,14 @@ import { sittingOf, sittingsOf } from '#shared/class/meetings/sittings.ts';
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import { conceptOfRule, type Concept } from '#shared/learning/questions/concepts.ts';
 import type { RecapGame, RecapSitting, RecapView } from '#shared/wire/recap-view.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { Recaps } from './recaps.ts';
 import type { TeamAccess } from '../meetings/team-access.ts';
 
 interface ViewedClass {
   readonly protocols: Outlined;
   readonly state: RecapState;
-  readonly names: ClassNames;
+  readonly personalData: PersonalData;
   readonly access: TeamAccess;
   readonly recaps: Recaps;
 }
@@ -34,7 +34,7 @@ export async function recapView(
   meeting: number,
   number?: number,
 ): Promise<RecapView | null> {
-  const { protocols, names, access, recaps } = viewed;
+  const { protocols, personalData, access, recaps } = viewed;
   const sittings = sittingsFor(viewed, teacher, meeting);
   const sitting = sittings.findLast((one) => one.number === (number ?? one.number));
   if (sitting === undefined) return null;
@@ -46,9 +46,9 @@ export async function recapView(
 
   const named: Record<RecordId, string | null> = {};
   const recordOf: RecordOf = (student) => {
-    const record = student === null || state.deleted.has(student) ? null : names.recordOf(student);
+    const record = student === null || state.deleted.has(student) ? null : personalData.recordOf(student);
     if (record === null || !access.sees(teacher, record.id)) return null;
-    named[record.id] ??= nameIn(record, names.of);
+    named[record.id] ??= nameIn(record, personalData.of);
     return record.id;
   };
   const games = state.played.flatMap(({ session, at, roomNumber: room = 1, battle, night, gone }): RecapGame[] => {
@@ -56,7 +56,7 @@ export async function recapView(
     const label = { ...(battle && { battle }), ...(night && { night }) };
     return digest === undefined ? [] : [{ session, at, room, ...label, ...withRecords(digest, recordOf) }];
   });
-  const steps = taughtSteps(protocols, state, sitting.number, recordsIn(names.register));
+  const steps = taughtSteps(protocols, state, sitting.number, recordsIn(personalData.register));
   const isOwn = isOwnSitting(teacher, sitting);
   return {
     sitting,

@@ -10,7 +10,7 @@ import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { IdempotentRequests } from '../../base/idempotent-requests.ts';
 import { Registry } from '../../base/registry.ts';
 import type { Room } from '../../room/room.ts';
-import { readNames, pseudonymsIn } from '../people/personal-data.ts';
+import { readPersonalData, pseudonymsIn } from '../people/personal-data.ts';
 import { readReasons } from '../meetings/reasons.ts';
 import { Classroom, type LoadedClass } from './classroom.ts';
 import type { ClassDeps } from '../base/deps.ts';
@@ -114,7 +114,7 @@ export class Classes extends Registry<Classroom> {
   /** Deletes a class with its rooms, games and names. Its log goes last, so the owner can try again after a failure. */
   async delete(classroom: Classroom, answer: OnCommit): Promise<void> {
     const { store, rooms } = this.#deps;
-    const { code, archive, recaps, names, reasons, presence } = classroom;
+    const { code, archive, recaps, personalData, reasons, presence } = classroom;
     // This write fails if another server has taken the class over.
     const refusal = await classroom.term.record({ type: 'visited' });
     if (refusal !== null) return answer(refusal);
@@ -124,7 +124,7 @@ export class Classes extends Registry<Classroom> {
     try {
       await Promise.all(running.map((one) => one.settled()));
       await recaps.settled();
-      await Promise.all([archive.settled(), names.close(), reasons.settled(), classroom.teamAccounts.prune()]);
+      await Promise.all([archive.settled(), personalData.close(), reasons.settled(), classroom.teamAccounts.prune()]);
       for (const stream of new Set([...games, ...(await streamsUsedBy(this.#deps, code))])) await store.remove(stream);
       await removeClass(store, code, scopesOf(classroom.state));
       answer(null);
@@ -174,8 +174,8 @@ export class Classes extends Registry<Classroom> {
     const { limits } = this.#deps;
     const stored = await readClass(this.#deps, code);
     if (stored === null) return null;
-    const names = await readNames(this.#deps, code, pseudonymsIn(stored.state, peopleIn(stored.state)));
-    const classroom = this.#build(code, { ...stored, ...names, reasons: await readReasons(this.#deps, code) });
+    const personalData = await readPersonalData(this.#deps, code, pseudonymsIn(stored.state, peopleIn(stored.state)));
+    const classroom = this.#build(code, { ...stored, ...personalData, reasons: await readReasons(this.#deps, code) });
     await classroom.downtime.catchUp();
     // Without its snapshot, a class may count as full. Its first request then waits until a new snapshot frees the space.
     const isShort = classroom.size() > limits.classLog / 2;

@@ -32,7 +32,7 @@ import { withTryBegun } from '#shared/class/marks/whose-work/begun-tries.ts';
 import type { Device } from '#shared/class/people/devices/devices.ts';
 import type { RoomAccess } from '../../room/room-view.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type ClassViewerId } from '../base/presence.ts';
-import { ClassNames, type StoredNames } from '../people/personal-data.ts';
+import { PersonalData, type StoredPersonalData } from '../people/personal-data.ts';
 import { ClassReasons } from '../meetings/reasons.ts';
 import type { StoredReason } from '#shared/class/meetings/discussion/reason.ts';
 import { ClassRooms } from '../meetings/rooms.ts';
@@ -78,7 +78,7 @@ import { TeamAccess } from '../meetings/team-access.ts';
 import type { MarksDecision } from '#shared/class/marks/types.ts';
 import { workLookupOf } from '#shared/class/homework/work-lookup.ts';
 
-export type LoadedClass = StoredLog & StoredNames & { readonly reasons: readonly StoredReason[] };
+export type LoadedClass = StoredLog & StoredPersonalData & { readonly reasons: readonly StoredReason[] };
 
 export class Classroom implements RegistryItem {
   readonly code: string;
@@ -89,7 +89,7 @@ export class Classroom implements RegistryItem {
   readonly puzzle: PuzzleProgress;
   readonly marker: GameMarker;
   readonly recaps: Recaps;
-  readonly names: ClassNames;
+  readonly personalData: PersonalData;
   readonly reasons: ClassReasons;
   readonly enrolment: Enrolment<InternalClassCommand>;
   readonly uploads: GradebookUploads;
@@ -147,31 +147,31 @@ export class Classroom implements RegistryItem {
     this.presence = presence;
     this.#deps = deps;
     this.#log = log;
-    this.names = new ClassNames(log, presence, hooks, deps, past);
+    this.personalData = new PersonalData(log, presence, hooks, deps, past);
     this.reasons = new ClassReasons(log, presence, deps, past.reasons);
-    this.#rooms = new ClassRooms(log, this.names, presence, hooks, deps);
+    this.#rooms = new ClassRooms(log, this.personalData, presence, hooks, deps);
     this.puzzle = new PuzzleProgress(deps);
-    this.enrolment = new Enrolment<InternalClassCommand>(log, this.names, hooks, deps);
+    this.enrolment = new Enrolment<InternalClassCommand>(log, this.personalData, hooks, deps);
     this.marker = new GameMarker(log, presence.history, deps);
-    this.term = new TermTracker(log, presence, this.marker, this.names, deps);
-    const { names, term, marker, enrolment } = this;
-    const devices = new DeviceCommands({ log, names, presence, enrolment, term }, deps);
-    const adjustments = new MarkAdjustments(log, names, enrolment, deps);
-    this.records = new RecordCommands({ log, names, enrolment, adjustments, devices });
-    this.pairing = new Pairing({ log, names, presence, enrolment }, deps);
-    this.admission = new Admission(log, names, enrolment, this.pairing, hooks, deps);
-    this.workers = new HomeworkWorkers(log, this.names, this.admission, deps);
-    this.attempts = new Attempts(log, names, this.#rooms, this.workers, { ...deps, wallTime: () => this.now() });
-    this.uploads = new GradebookUploads(log, this.names);
-    this.team = new Team(log, this.names, presence, deps);
-    this.access = new TeamAccess(log, names, deps);
+    this.term = new TermTracker(log, presence, this.marker, this.personalData, deps);
+    const { personalData, term, marker, enrolment } = this;
+    const devices = new DeviceCommands({ log, personalData, presence, enrolment, term }, deps);
+    const adjustments = new MarkAdjustments(log, personalData, enrolment, deps);
+    this.records = new RecordCommands({ log, personalData, enrolment, adjustments, devices });
+    this.pairing = new Pairing({ log, personalData, presence, enrolment }, deps);
+    this.admission = new Admission(log, personalData, enrolment, this.pairing, hooks, deps);
+    this.workers = new HomeworkWorkers(log, this.personalData, this.admission, deps);
+    this.attempts = new Attempts(log, personalData, this.#rooms, this.workers, { ...deps, wallTime: () => this.now() });
+    this.uploads = new GradebookUploads(log, this.personalData);
+    this.team = new Team(log, this.personalData, presence, deps);
+    this.access = new TeamAccess(log, personalData, deps);
     this.ownerTokens = new OwnerTokens(log, deps.store);
     this.teamAccounts = new TeamAccounts(log, deps.store);
-    this.studentAccounts = new StudentAccounts(log, this.names, this.enrolment, this.admission, deps);
+    this.studentAccounts = new StudentAccounts(log, this.personalData, this.enrolment, this.admission, deps);
     this.pictures = new ClassPictures(log, deps);
     this.recaps = new Recaps(log, this.marker, CACHE_VERSION, deps);
-    this.downtime = new ClassDowntime(log, this.names, deps);
-    this.#teaching = new TeachingCommands({ log, rooms: this.#rooms, presence, names, term, marker }, deps);
+    this.downtime = new ClassDowntime(log, this.personalData, deps);
+    this.#teaching = new TeachingCommands({ log, rooms: this.#rooms, presence, personalData, term, marker }, deps);
   }
 
   get state(): ClassState {
@@ -196,7 +196,7 @@ export class Classroom implements RegistryItem {
   }
 
   get keeping(): RetentionDays {
-    const hasRecords = this.names.register.stored.size > 0;
+    const hasRecords = this.personalData.register.stored.size > 0;
     return retentionAt(this.state, hasRecords, this.#deps.wallTime(), this.#deps.limits);
   }
 
@@ -235,14 +235,14 @@ export class Classroom implements RegistryItem {
 
   /** The device with which a student has entered. Null once it is signed out, or is no longer that student's. */
   deviceOf({ who, token }: ClassViewer): Device | null {
-    const device = this.names.deviceWith(token);
+    const device = this.personalData.deviceWith(token);
     return device?.held.pseudonyms.includes(who) ? device : null;
   }
 
   /** What a token opens in one of the class's rooms. A room knows a student by the token with which they arrived. */
   passFor(room: string, tokenHash: string): RoomAccess {
     // An attempt's room knows the attempt's own token, which may also be a device's.
-    const student = this.state.rooms.includes(room) && this.names.deviceWith(tokenHash)?.student;
+    const student = this.state.rooms.includes(room) && this.personalData.deviceWith(tokenHash)?.student;
     const key = student ? this.state.students.get(student)?.token : undefined;
     return key === undefined ? this.access.passFor(room, tokenHash) : { key };
   }
@@ -250,7 +250,7 @@ export class Classroom implements RegistryItem {
   /** The tokens by which rooms knew the students whose work this device may see. */
   roomKeysOf(tokenHash: string): readonly string[] {
     const { students, absent } = this.state;
-    const pseudonyms = this.names.deviceWith(tokenHash)?.own.pseudonyms ?? [];
+    const pseudonyms = this.personalData.deviceWith(tokenHash)?.own.pseudonyms ?? [];
     return pseudonyms.flatMap((who) => students.get(who)?.token ?? absent.get(who) ?? []);
   }
 
@@ -261,7 +261,9 @@ export class Classroom implements RegistryItem {
 
   /** The holder of the token with this hash. Null if nobody in the class has it. */
   whoHas(tokenHash: string): ClassViewerId | null {
-    return teacherByToken(this.state, tokenHash) ? INSTRUCTOR : (this.names.deviceWith(tokenHash)?.student ?? null);
+    return teacherByToken(this.state, tokenHash)
+      ? INSTRUCTOR
+      : (this.personalData.deviceWith(tokenHash)?.student ?? null);
   }
 
   /** Whether a replay could give away the answer to an open question. */
@@ -316,7 +318,7 @@ export class Classroom implements RegistryItem {
   /** Runs a command on a worksheet. Repeating one changes nothing, so it needs no id. */
   work(sheet: Worksheet, command: CheckedCommand, answer: OnCommit): void {
     const context = {
-      student: this.names.studentOf(sheet.person),
+      student: this.personalData.studentOf(sheet.person),
       now: this.now(),
       ...this.workers.termsOfPerson(sheet.person, sheet.assignment),
     };
@@ -329,7 +331,7 @@ export class Classroom implements RegistryItem {
   }
 
   #withTry(decision: MarksDecision): MarksDecision {
-    return withTryBegun(this.decided, this.names.register, decision, this.now());
+    return withTryBegun(this.decided, this.personalData.register, decision, this.now());
   }
 
   /** Deletes the record of a finished game of this class. Refuses if the game is unknown or still running. */
@@ -364,7 +366,7 @@ export class Classroom implements RegistryItem {
   }
 
   review(game: ClassGameEntry, sees: (student: string) => boolean): ReturnType<typeof reviewGame> {
-    return reviewGame(this.#deps, this.state, (student) => this.names.of(student), game, sees);
+    return reviewGame(this.#deps, this.state, (student) => this.personalData.of(student), game, sees);
   }
 
   /** Called when a room of this class was loaded, or a game began or ended in it. */
@@ -445,7 +447,7 @@ export class Classroom implements RegistryItem {
       ({ assignment, person }) => state.deleted.has(person) || isRestarted(state, assignment, person),
     );
     await Promise.all([
-      this.names.forget([...new Set([...deleted, ...idle])]),
+      this.personalData.forget([...new Set([...deleted, ...idle])]),
       ...attempts.map((attempt) => this.attempts.delete(attempt)),
     ]);
   }

@@ -4,19 +4,19 @@ import { currentWarmUp } from '#shared/class/meetings/steps/warm-up.ts';
 import type { ClassState } from '#shared/class/whole/types.ts';
 import { recordsIn } from '#shared/class/people/records/records.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { TeamAccess } from '../meetings/team-access.ts';
 
 interface ViewedClass {
   readonly state: ClassState;
-  readonly names: ClassNames;
+  readonly personalData: PersonalData;
   readonly access: TeamAccess;
 }
 
 export function colleagueView(
   whole: DashboardView,
   teacher: Teacher,
-  { state, names, access }: ViewedClass,
+  { state, personalData, access }: ViewedClass,
 ): DashboardView {
   const { id, role, sections } = teacher;
   // A poll lists the answers of every section.
@@ -32,13 +32,13 @@ export function colleagueView(
     // An assistant can't act on these.
     records: { ...view.records, requests: 0, unlisted: 0 },
     waitingAccounts: undefined,
-    ...(sections && { sections: names.sections.filter((one) => sections.includes(one)) }),
+    ...(sections && { sections: personalData.sections.filter((one) => sections.includes(one)) }),
     ...(sections?.includes(view.recess?.section ?? '') === false && { recess: undefined }),
     students: view.students.filter(isOwn),
     absent: view.absent.filter(isOwn),
     ...(view.flagged && { flagged: view.flagged.filter(({ record }) => sees(record)) }),
     ...(view.lockedOut && { lockedOut: view.lockedOut.filter(isOwn) }),
-    roster: recordsIn(names.register).flatMap((one) => (one.listed && sees(one.id) ? [one.listed.entry] : [])),
+    roster: recordsIn(personalData.register).flatMap((one) => (one.listed && sees(one.id) ? [one.listed.entry] : [])),
     played: view.played.filter(({ room }) => access.seesGamesIn(teacher, room)),
     assignments: view.assignments.map((one) => (one.records ? { ...one, records: one.records.filter(sees) } : one)),
     warmUp: {

@@ -4,7 +4,7 @@ import type { ClassState } from '#shared/class/whole/types.ts';
 import { canMoveDeadlines, movedBy, type ClockGap } from '#shared/class/base/clock-gaps.ts';
 import { withRecords, type Register, type StoredRecord } from '#shared/class/people/records/records.ts';
 import { classStream } from '../../base/stream-names.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { WholeLog } from './log.ts';
 
@@ -13,15 +13,15 @@ const LONGEST_STEP_MS = 3 * 60 * 60_000;
 
 export class ClassDowntime {
   readonly #log: WholeLog;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #deps: ClassDeps;
   /** Stands in for the id of the last gap that the class allows for, until its log has one. */
   #changedAt = Infinity;
   #isMoving = false;
 
-  constructor(log: WholeLog, names: ClassNames, deps: ClassDeps) {
+  constructor(log: WholeLog, personalData: PersonalData, deps: ClassDeps) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#deps = deps;
   }
 
@@ -71,7 +71,7 @@ export class ClassDowntime {
     this.#isMoving = true;
     try {
       const columns = this.#log.decided.assignments.flatMap(({ gone }, i) => (gone ? [] : homeworkColumnId(i + 1)));
-      await this.#names.change((register) => withMovedExtensions(register, columns, gaps));
+      await this.#personalData.change((register) => withMovedExtensions(register, columns, gaps));
       this.#log.append(null, () => [{ type: 'clock-jumped', gaps }]);
       await this.#log.writer.settled();
     } finally {

@@ -15,7 +15,7 @@ import {
   type StudentRecord,
 } from '#shared/class/people/records/records.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { Authorship } from '#shared/class/people/team.ts';
 import { homeworkColumnId } from '#shared/class/base/columns.ts';
 import { EVERY_COLUMN } from '#shared/class/people/records/mark-history.ts';
@@ -27,7 +27,7 @@ import type { Enrolment, Edit } from '../people/enrolment.ts';
 
 interface Parts {
   readonly log: WholeLog;
-  readonly names: ClassNames;
+  readonly personalData: PersonalData;
   readonly enrolment: Enrolment<InternalClassCommand>;
   readonly adjustments: MarkAdjustments;
   readonly devices: DeviceCommands;
@@ -35,14 +35,14 @@ interface Parts {
 
 export class RecordCommands {
   readonly #log: WholeLog;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #enrolment: Enrolment<InternalClassCommand>;
   readonly #adjustments: MarkAdjustments;
   readonly #devices: DeviceCommands;
 
-  constructor({ log, names, enrolment, adjustments, devices }: Parts) {
+  constructor({ log, personalData, enrolment, adjustments, devices }: Parts) {
     this.#log = log;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#enrolment = enrolment;
     this.#adjustments = adjustments;
     this.#devices = devices;
@@ -67,12 +67,12 @@ export class RecordCommands {
     author: Authorship,
   ): Promise<Refused | null> {
     const sign = (who: RecordId, action: 'merge' | 'separate') =>
-      this.#names
+      this.#personalData
         .change((register) => recordMarkChange(register, who, EVERY_COLUMN, { ...author, action }))
         .then(() => null);
     if (command.type === 'merge')
       return (await this.#enrolment.merge(command.from, command.into)) ?? sign(command.into, 'merge');
-    const record = this.#names.recordOf('who' in command ? command.who : command.record);
+    const record = this.#personalData.recordOf('who' in command ? command.who : command.record);
     if (record === null) return refused('unknown-student');
     const { id, pseudonyms } = record;
     const change = (edit: (register: Register, current: StudentRecord) => Register, ...first: InternalClassCommand[]) =>
@@ -137,7 +137,7 @@ export class RecordCommands {
     const { decided } = this.#log;
     const people = peopleIn(decided);
     const late = [...all].filter((who) => people.has(who) || isStudent(decided, who));
-    await this.#names.forget([...all]);
+    await this.#personalData.forget([...all]);
     return late.length === 0 ? null : this.#log.record({ type: 'deleted', who: late });
   }
 }

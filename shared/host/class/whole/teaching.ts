@@ -14,7 +14,7 @@ import type { OnCommit } from '../../base/stream-writer.ts';
 import type { Room } from '../../room/room.ts';
 import { payerOf, type WholeLog, type HostClassDecision } from './log.ts';
 import { withCountedVotes } from '#shared/class/marks/whose-work/meeting-work.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import { settingsFor, type ClassRooms } from '../meetings/rooms.ts';
 import type { ClassDeps } from '../base/deps.ts';
@@ -49,7 +49,7 @@ interface Parts {
   readonly presence: ClassPresence;
   readonly term: TermTracker;
   readonly marker: GameMarker;
-  readonly names: ClassNames;
+  readonly personalData: PersonalData;
 }
 
 export class TeachingCommands {
@@ -58,16 +58,16 @@ export class TeachingCommands {
   readonly #presence: ClassPresence;
   readonly #term: TermTracker;
   readonly #marker: GameMarker;
-  readonly #names: ClassNames;
+  readonly #personalData: PersonalData;
   readonly #deps: ClassDeps;
 
-  constructor({ log, rooms, presence, term, marker, names }: Parts, deps: ClassDeps) {
+  constructor({ log, rooms, presence, term, marker, personalData }: Parts, deps: ClassDeps) {
     this.#log = log;
     this.#rooms = rooms;
     this.#presence = presence;
     this.#term = term;
     this.#marker = marker;
-    this.#names = names;
+    this.#personalData = personalData;
     this.#deps = deps;
   }
 
@@ -118,7 +118,7 @@ export class TeachingCommands {
 
   async shortlist(): Promise<Refused | { readonly ok: true; readonly moments: readonly ShortlistEntry[] }> {
     await this.#markGames(await this.#rooms.all());
-    const counted = withCountedVotes(this.#log.decided, this.#names.register);
+    const counted = withCountedVotes(this.#log.decided, this.#personalData.register);
     const state = { ...counted, plan: shownAgenda(counted.plan) };
     return isDiscussStep(state)
       ? { ok: true, moments: await shortlistOf(this.#reading(state), state) }
@@ -132,7 +132,7 @@ export class TeachingCommands {
 
   /** What a search for a discussion needs beside `state`. */
   #reading(state: ClassState): ClassDeps & Pick<MeetingsLog, 'archive'> & Pick<MeetingsHooks, 'leadingConcepts'> {
-    const { register } = this.#names;
+    const { register } = this.#personalData;
     const leadingConcepts = (): readonly string[] => {
       const result = state.tracksRules ? battlesResult(this.#deps.protocols, state, register) : null;
       return result?.needWork.map(({ concept }) => concept) ?? [];
@@ -161,7 +161,7 @@ export class TeachingCommands {
       ...(recalled && { recalled }),
       fresh: fresh.map(({ code }) => code),
       playing: new Set(rooms.filter(({ playing }) => playing).map(({ code }) => code)),
-      sections: sectionLookup(this.#log.decided, this.#names.register),
+      sections: sectionLookup(this.#log.decided, this.#personalData.register),
       peopleOf: (student) => this.#peopleOf(student),
       now: this.#deps.wallTime(),
     };
@@ -185,7 +185,7 @@ export class TeachingCommands {
 
   /** The student's homework pseudonyms. Empty if they are also in the class under another name, so that their homework is kept. */
   #peopleOf(student: string): readonly string[] {
-    const record = this.#names.recordOf(student);
+    const record = this.#personalData.recordOf(student);
     const part = partIn(record, student);
     // An unknown device takes only its own homework with it.
     const whose = record && part?.unknown ? pairedWith(record, part) : record;

@@ -32,7 +32,7 @@ import { quizAtStep } from '#shared/class/meetings/ticket/ticket-quiz.ts';
 import { ticketView } from '#shared/class/meetings/ticket/ticket-view.ts';
 import { ownWarmUp, warmUpView } from '#shared/class/meetings/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from '../homework/assignment-views.ts';
-import type { ClassNames } from '../people/personal-data.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import type { ClassReasons } from '../meetings/reasons.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import { protocolField } from '#shared/engine/game/protocol-id.ts';
@@ -73,7 +73,7 @@ interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | '
   readonly state: ClassState;
   readonly decided: ClassState;
   readonly plan: ShownAgenda;
-  readonly names: ClassNames;
+  readonly personalData: PersonalData;
   readonly reasons: ClassReasons;
   readonly presence: ClassPresence;
   readonly hints: SentHints;
@@ -87,84 +87,94 @@ const MEETINGS = memo<DashboardView['meetings']>();
 const CORRECTIONS = memo<StudentView['corrections']>();
 const OWN_MARKS = memo<StudentView['marks']>();
 
-function recordNameField(names: ViewedClass['names'], student: string): { readonly recordName?: string } {
-  const record = names.recordOf(student);
-  const recordName = record?.listed === null && record.parts.length > 1 ? nameIn(record, names.of) : null;
-  return recordName === null || recordName === names.of(student) ? {} : { recordName };
+function recordNameField(personalData: PersonalData, student: string): { readonly recordName?: string } {
+  const record = personalData.recordOf(student);
+  const recordName = record?.listed === null && record.parts.length > 1 ? nameIn(record, personalData.of) : null;
+  return recordName === null || recordName === personalData.of(student) ? {} : { recordName };
 }
 
 /** Whether an absent student only stands for another device of somebody who is listed already. */
-function isOtherDevice({ students, absent }: ClassState, names: ViewedClass['names'], student: string): boolean {
-  const record = names.recordOf(student);
+function isOtherDevice({ students, absent }: ClassState, personalData: PersonalData, student: string): boolean {
+  const record = personalData.recordOf(student);
   if (!record?.parts.some(({ added }) => added)) return false;
   return (
     record.pseudonyms.some((who) => students.has(who)) || record.pseudonyms.find((who) => absent.has(who)) !== student
   );
 }
 
-function mergedField(names: ViewedClass['names'], student: string): Pick<StudentOfClass, 'merged'> {
-  const record = names.recordOf(student);
+function mergedField(personalData: PersonalData, student: string): Pick<StudentOfClass, 'merged'> {
+  const record = personalData.recordOf(student);
   const part = partIn(record, student);
   const name = part?.added ? part.into : part?.id;
   return name === record?.id ? {} : { merged: true };
 }
 
 export function dashboardView(classroom: ViewedClass, atServer: boolean): DashboardView {
-  const { code, protocols, state, unreadable, names, presence, hints, keeping, stalled } = classroom;
+  const { code, protocols, state, unreadable, personalData, presence, hints, keeping, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
   const elapsed = state.plan.since === null ? null : Math.max(0, timeSince(state, state.plan.since, classroom.now()));
   const counting = countingAt(state, classroom.now());
   const countables = countableActivities(protocols, state, classroom.now());
-  const discussion = dashboardDiscussion(withCountedVotes(state, names.register));
-  const battles = battlesResult(protocols, state, names.register);
-  const sealed = sealedMeetings(state, names.register);
-  const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).filter(({ listed }) => !listed).length;
+  const discussion = dashboardDiscussion(withCountedVotes(state, personalData.register));
+  const battles = battlesResult(protocols, state, personalData.register);
+  const sealed = sealedMeetings(state, personalData.register);
+  const unlisted =
+    personalData.roster.length === 0 ? 0 : recordsIn(personalData.register).filter(({ listed }) => !listed).length;
   const work = workIn(state.portfolio, { meeting: state.meeting });
   const ticket = ticketStatusOf(state);
   const week = currentWeek(protocols, state);
   /** A student's struggle is reported once, with the device that the dashboard lists: the latest connected, or else the latest. */
   const isListed = (student: string): boolean => {
-    const present = names.recordOf(student)?.pseudonyms.filter((who) => state.students.has(who)) ?? [];
+    const present = personalData.recordOf(student)?.pseudonyms.filter((who) => state.students.has(who)) ?? [];
     return student === (present.findLast((who) => presence.whereabouts(who).is === 'here') ?? present.at(-1));
   };
-  const flagged = flaggedCells(state, names.register, names.of);
+  const flagged = flaggedCells(state, personalData.register, personalData.of);
   const lockedOut = [...(state.locked ? state.absent.keys() : [])]
     .filter(
-      (student) => presence.whereabouts(student).is === 'here' && partIn(names.recordOf(student), student)?.lockedOut,
+      (student) =>
+        presence.whereabouts(student).is === 'here' && partIn(personalData.recordOf(student), student)?.lockedOut,
     )
-    .map((student) => ({ student, ...names.participant(student) }));
-  const damaged = recordsIn(names.register)
+    .map((student) => ({ student, ...personalData.participant(student) }));
+  const damaged = recordsIn(personalData.register)
     .filter(isDamaged)
     .map((record) => ({
       record: record.id,
-      name: nameIn(record, names.of),
+      name: nameIn(record, personalData.of),
       remains: record.parts.flatMap((part) => part.damaged ?? []).join(' '),
     }));
   return {
     role: 'instructor',
     code,
     ...(state.team && {
-      team: state.team.map(({ id, role, sections, revoked }) => ({ id, role, sections, revoked, name: names.of(id) })),
+      team: state.team.map(({ id, role, sections, revoked }) => ({
+        id,
+        role,
+        sections,
+        revoked,
+        name: personalData.of(id),
+      })),
     }),
     ...(state.name !== undefined && { name: state.name }),
     meetings: MEETINGS([state.term, state.settings, state.labels, state.upcoming, state.schedule], () =>
       meetingSummaries(state),
     ),
     planEdits: state.planEdits ?? 0,
-    revisit: revisitedConcepts(protocols, state, names.register),
+    revisit: revisitedConcepts(protocols, state, personalData.register),
     asks: state.asks?.map(pollView) ?? [],
     sheets: sheetsSummary(state),
     meeting: sittingOf(state).meeting,
-    ...((names.sections.length > 1 || state.sittings || state.team?.some(({ sections }) => sections !== null)) && {
-      sittings: sittingViews(state, names),
+    ...((personalData.sections.length > 1 ||
+      state.sittings ||
+      state.team?.some(({ sections }) => sections !== null)) && {
+      sittings: sittingViews(state, personalData),
     }),
     ...(isInRecess(state) && { recess: sittingOf(state, state.meeting - 1) }),
     absent: [...state.absent.keys()]
-      .filter((student) => !isOtherDevice(state, names, student))
+      .filter((student) => !isOtherDevice(state, personalData, student))
       .map((student) => ({
         student,
-        ...names.participant(student),
-        ...recordNameField(names, student),
+        ...personalData.participant(student),
+        ...recordNameField(personalData, student),
       })),
     locked: state.locked,
     ...(state.rehearsal && { rehearsal: state.rehearsal }),
@@ -176,20 +186,20 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
         {
           student,
           place,
-          listed: Boolean(names.recordOf(student)?.listed),
-          ...recordNameField(names, student),
-          ...mergedField(names, student),
+          listed: Boolean(personalData.recordOf(student)?.listed),
+          ...recordNameField(personalData, student),
+          ...mergedField(personalData, student),
           ...(state.hands.has(student) && { hand: state.hands.get(student) ?? 0 }),
           ...helpFields(week, {
             student,
-            record: names.recordOf(student),
+            record: personalData.recordOf(student),
             work: work.get(student),
             ticket,
             isListed: isListed(student),
           }),
           ...hints.reportOn(state, student),
         },
-        names.participant(student),
+        personalData.participant(student),
         presence.whereabouts(student),
         presence.reportOf(student),
       ),
@@ -199,14 +209,15 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
     ...(damaged.length > 0 && { damaged }),
-    played: PLAYED([state.played, state.unscored, state.sittings, names.sections.length > 0 && names.sections], () =>
-      playedGames(state, names),
+    played: PLAYED(
+      [state.played, state.unscored, state.sittings, personalData.sections.length > 0 && personalData.sections],
+      () => playedGames(state, personalData),
     ),
     lessons: [...state.lessons.values()].map(({ id, title }) => ({ id, title })),
     assignments: assignmentViews(protocols, state),
     ...(state.drafts && { drafts: draftViews(protocols, state) }),
-    warmUp: warmUpView(outline, state, (student) => names.participant(student)),
-    ticket: ticketView(outline, state, ticketHolders(state, names.register)),
+    warmUp: warmUpView(outline, state, (student) => personalData.participant(student)),
+    ticket: ticketView(outline, state, ticketHolders(state, personalData.register)),
     ...(sealed.length > 0 && { sealed }),
     ...(battles && { battles }),
     ...(counting && { counting }),
@@ -221,14 +232,14 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     discussion: discussion && { ...discussion, ...classroom.reasons.dashboardField },
     highlight: highlightedMoment(state),
     agenda: agendaOf(classroom.plan, elapsed),
-    ...((names.sections.length > 0 || state.sections) && { sections: names.sections }),
-    roster: names.roster,
+    ...((personalData.sections.length > 0 || state.sections) && { sections: personalData.sections }),
+    roster: personalData.roster,
     records: {
-      changes: names.changes + (state.sections?.changes ?? 0),
+      changes: personalData.changes + (state.sections?.changes ?? 0),
       requests: deletionRequests(state).size,
       unlisted,
     },
-    ...(names.register.waiting?.length && { waitingAccounts: names.register.waiting.length }),
+    ...(personalData.register.waiting?.length && { waitingAccounts: personalData.register.waiting.length }),
     linksOnly: state.linksOnly,
     rosterOnly: state.listedOnly,
     recoverable: state.passphrase !== '',
@@ -267,7 +278,7 @@ function activityOf(plan: ShownAgenda): StepView {
 }
 
 /** An unfinished or abandoned attempt is listed only with its assignment. */
-export function playedGames(state: ClassState, names: ClassNames): DashboardView['played'] {
+export function playedGames(state: ClassState, personalData: PersonalData): DashboardView['played'] {
   return state.played
     .filter(({ room }) => !state.unscored.has(room))
     .map((game) => {
@@ -275,21 +286,21 @@ export function playedGames(state: ClassState, names: ClassNames): DashboardView
       const { section, ...occasion } =
         'meeting' in scope
           ? sittingOf(state, scope.meeting)
-          : { ...scope, section: names.sectionOf(state.attempts.get(game.room)?.person ?? '') };
+          : { ...scope, section: personalData.sectionOf(state.attempts.get(game.room)?.person ?? '') };
       return { ...game, ...occasion, ...(section !== null && { section }) };
     });
 }
 
-function sittingViews(state: ClassState, names: ClassNames): readonly SittingView[] {
+function sittingViews(state: ClassState, personalData: PersonalData): readonly SittingView[] {
   const { term, plan, portfolio, meeting, students } = state;
   const current = sittingOf(state);
   const hasWork = workIn(portfolio, { meeting }).size > 0;
-  const isAssumed = current.section === null && names.sections.length > 1 && state.confirmedSitting !== meeting;
-  const expected = recordsIn(names.register).filter(
+  const isAssumed = current.section === null && personalData.sections.length > 1 && state.confirmedSitting !== meeting;
+  const expected = recordsIn(personalData.register).filter(
     ({ id, listed, pseudonyms }) =>
-      listed && (names.sectionOf(id) === current.section || pseudonyms.some((who) => students.has(who))),
+      listed && (personalData.sectionOf(id) === current.section || pseudonyms.some((who) => students.has(who))),
   ).length;
-  const bySection = grouped([...students.keys()], (student) => [names.sectionOf(student)]);
+  const bySection = grouped([...students.keys()], (student) => [personalData.sectionOf(student)]);
   const [mostlyFrom = null] = [...bySection].find(([, own]) => own.length > Math.max(1, students.size / 2)) ?? [];
   return [
     ...term.ended.map(({ began, marks }, i) => ({
@@ -317,14 +328,14 @@ const SEALED = memo<readonly string[]>();
 
 function ownNeeds(classroom: ViewedClass, own: StudentRecord): readonly Concept[] {
   const { protocols, state } = classroom;
-  const { register } = classroom.names;
+  const { register } = classroom.personalData;
   const sealed = SEALED([state, register], () => sealedScopes(state, register, classroom.now()));
   return conceptsNeedingWork(standingsOfStudent({ ...currentWeek(protocols, state), sealed }, own));
 }
 
 /** Null if the student is no longer in the class. */
 export function studentView(classroom: ViewedClass, student: Student, device: Device): StudentView | null {
-  const { code, protocols, state, names, stalled } = classroom;
+  const { code, protocols, state, personalData, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
   const token = state.absent.get(student);
   const enrolled = token === undefined ? state.students.get(student) : { token, place: null };
@@ -343,17 +354,19 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   const counted = ticketHolderIn(state, record) ?? student;
   const works = aliases.flatMap((who) => workIn(state.portfolio, scope).get(who) ?? []);
   const sitting = sittingOf(state);
-  const section = names.sectionOf(student);
+  const section = personalData.sectionOf(student);
   const guestOf = isGuest(sitting, section) ? sitting.section : null;
   // Hide the quiz from a student outside this sitting, because their own section may get the same questions later.
   const lockedOut = token !== undefined && isLockedOut(state, device);
   const isOutside = lockedOut || (sitting.section !== null && classroom.decided.absent.has(student));
   const quiz = isOutside ? null : quizAtStep(outline, state, holder, classroom.now());
-  const discussion = isOutside ? null : studentDiscussion(state, student, withCountedVotes(state, names.register));
+  const discussion = isOutside
+    ? null
+    : studentDiscussion(state, student, withCountedVotes(state, personalData.register));
   const homework = openHomework(protocols, state, classroom.now(), record, section);
   const isWithheld = works.length > 0 && isOverridden(device, `meeting_${sitting.meeting}`);
   const marked = isWithheld ? '' : counted;
-  const isSealed = isTicketSealed(state, names.register, sitting.meeting);
+  const isSealed = isTicketSealed(state, personalData.register, sitting.meeting);
   const ahead = state.plan.steps.slice(state.plan.at + 1);
   const nextGame = ahead.findIndex((step) => rulesOf(step).games !== undefined);
   const isEnding = currentTraits(state.plan).isWrapUp && isOnlyPlay(state.plan.steps);
@@ -370,9 +383,9 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     ...(isInRecess(state) && { recess: { cameAt: cameAt(state, aliases) } }),
     ...(guestOf !== null && { guestOf }),
     ...(state.sittings && hasEarlierTicket(state, device.held.pseudonyms) && { earlierTicket: true }),
-    name: names.of(student),
+    name: personalData.of(student),
     ...(device.hasProof && { proven: true }),
-    ...names.provisionalField(device),
+    ...personalData.provisionalField(device),
     ...(lockedOut && { lockedOut }),
     ...protocolField(state.settings.room),
     activity: isOutside ? { kind: 'arrive', games: 'none' } : activityOf(classroom.plan),
@@ -381,7 +394,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     place,
     roomNumber: place === null ? null : rooms.indexOf(place.room) + 1,
     waiting,
-    partners: partners.flatMap((other) => names.of(other.student) ?? []),
+    partners: partners.flatMap((other) => personalData.of(other.student) ?? []),
     ...(isEnding && { ending: { score: classScoreOf(state), began: state.term.began ?? 0 } }),
     ...(state.hands.has(student) && { hand: true }),
     ...classroom.hints.fieldFor(state, student),
@@ -403,7 +416,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
       },
     ),
     corrections: CORRECTIONS([state.term], () => correctionsIn(state)),
-    termStamp: termStamp(state, names.register, record, open),
+    termStamp: termStamp(state, personalData.register, record, open),
     discussion: discussion && { ...discussion, ...classroom.reasons.fieldFor(student) },
     stalled,
   };

@@ -52,7 +52,7 @@ export function asStudent<Payload, Given>(serve: (sender: EnteredStudent, payloa
 
 /** Tidies the name and checks the identifier, if there is one. Wrong identifiers are throttled like wrong passphrases. */
 export async function introduce<Said extends SelfIdentification>(
-  { code, names }: Classroom,
+  { code, personalData }: Classroom,
   said: Said,
   { throttle }: Caller,
 ): Promise<Said | Refused> {
@@ -60,6 +60,6 @@ export async function introduce<Said extends SelfIdentification>(
   if (name === null) return refused('bad-name');
   const introduction = { ...said, name };
   if (typeof said.identifier !== 'string') return introduction;
-  const isRight = () => Promise.resolve(names.identify(introduction).is !== 'mistaken');
+  const isRight = () => Promise.resolve(personalData.identify(introduction).is !== 'mistaken');
   return (await throttle.unlock(`${code} roster`, isRight, refused('wrong-identifier'))) ?? introduction;
 }

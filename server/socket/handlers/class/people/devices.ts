@@ -19,23 +19,23 @@ export const DEVICE_HANDLERS = {
   attend: withClassCode((classroom, { code: _, token, ...said }, caller) => attend(classroom, said, token, caller)),
 
   signIn: withClassCode(async (classroom, { code, link, preview, mine, token }) => {
-    const { names, admission } = classroom;
-    const device = recordWithLink(names.register, link) && names.deviceWith(hashToken(link));
+    const { personalData, admission } = classroom;
+    const device = recordWithLink(personalData.register, link) && personalData.deviceWith(hashToken(link));
     if (device === null) return refused('bad-personal-link');
     const earlier = token === undefined ? undefined : hashToken(token);
     if (!preview)
       return (await admission.signIn(device.token, { mine, token: earlier })) ?? { ok: true, code, token: link };
-    const name = nameIn(device.record, names.of) ?? device.record.id;
-    const typed = typedUnder(names.enrolled(), device, earlier);
+    const name = nameIn(device.record, personalData.of) ?? device.record.id;
+    const typed = typedUnder(personalData.enrolled(), device, earlier);
     const asked = typed.length > 0 && { typed: typedWork(classroom, typed) };
     return { ok: true, code, token: link, name, in: device.student !== null, ...asked };
   }),
 
-  offerPin: withClassCode(async ({ names, pairing }, { token }) => {
-    const device = names.deviceWith(hashToken(token));
+  offerPin: withClassCode(async ({ personalData, pairing }, { token }) => {
+    const device = personalData.deviceWith(hashToken(token));
     if (device === null || device.own.pseudonyms.length === 0) return refused('bad-token');
     const pin = await pairing.offer(device.token, () => String(randomInt(1e8)).padStart(8, '0'));
-    const name = names.nameOfDevice(device);
+    const name = personalData.nameOfDevice(device);
     return typeof pin === 'string'
       ? { ok: true, pin, seconds: PAIRING_MS / 1000, ...(name !== null && { name }) }
       : pin;
@@ -44,7 +44,7 @@ export const DEVICE_HANDLERS = {
   pair: withClassCode(async (found, { code, token, pin, name: typed }, { deps, throttle }) => {
     // Another server may have made the offer.
     const classroom = (await deps.classes.latest(code)) ?? found;
-    const { names, pairing } = classroom;
+    const { personalData, pairing } = classroom;
     const hash = hashToken(token);
     if (classroom.whoHas(hash) === INSTRUCTOR) return refused('not-student');
     const by = pairing.check(pin, hash, typed);
@@ -52,19 +52,19 @@ export const DEVICE_HANDLERS = {
     // Each pairing writes to the class's log, so it is throttled like beginning homework.
     return throttle.open('attempt', async (): Promise<Answer<'pair'>> => {
       const refusal = await pairing.redeem(by, pin, hash);
-      const device = names.deviceWith(hash);
-      const name = device && names.nameOfDevice(device);
+      const device = personalData.deviceWith(hash);
+      const name = device && personalData.nameOfDevice(device);
       return refusal ?? { ok: true, code, token, ...(name !== null && { name }) };
     });
   }),
 
-  namesake: withClassCode(async ({ names, admission }, { token }) => {
-    const device = names.deviceWith(hashToken(token));
+  namesake: withClassCode(async ({ personalData, admission }, { token }) => {
+    const device = personalData.deviceWith(hashToken(token));
     return device === null ? refused('bad-token') : { ok: true, ...(await admission.declareNamesake(device)) };
   }),
 
-  dropName: withClassCode(async ({ names, admission, presence }, { token }) => {
-    const device = names.deviceWith(hashToken(token));
+  dropName: withClassCode(async ({ personalData, admission, presence }, { token }) => {
+    const device = personalData.deviceWith(hashToken(token));
     if (device === null) return refused('bad-token');
     // On a shared computer, its student may be in another tab.
     const isInUse = device.student !== null && presence.whereabouts(device.student).is === 'here';
@@ -81,7 +81,7 @@ export async function attend(
   const { deps, throttle } = caller;
   const introduction = await introduce(classroom, said, caller);
   if ('ok' in introduction) return introduction;
-  const { code, names, admission } = classroom;
+  const { code, personalData, admission } = classroom;
   const hash = hashToken(token);
   const { arrivals } = deps.rateLimits;
   const wait = await arrivals.waitFor(code, throttle.address);
@@ -92,11 +92,11 @@ export async function attend(
   if (typeof student !== 'string') return student;
   // Only admitted students count, so refused requests cannot lock others out.
   if (isNew) await arrivals.count(code, throttle.address);
-  const label = numberedNameOnly(names.of(student), introduction.name);
-  return { ok: true, code, token, ...label, ...names.provisionalField(names.deviceWith(hash)) };
+  const label = numberedNameOnly(personalData.of(student), introduction.name);
+  return { ok: true, code, token, ...label, ...personalData.provisionalField(personalData.deviceWith(hash)) };
 }
 
-function typedWork({ state, names }: Classroom, pseudonyms: readonly string[]): TypedWork {
+function typedWork({ state, personalData }: Classroom, pseudonyms: readonly string[]): TypedWork {
   const attended = [
     ...state.term.ended.map(({ marks, unmarked = [] }) => [...Object.keys(marks), ...unmarked]),
     [...state.students.keys()],
@@ -107,5 +107,5 @@ function typedWork({ state, names }: Classroom, pseudonyms: readonly string[]): 
   const homework = state.assignments.flatMap(({ title, gone }, i) =>
     !gone && pseudonyms.some((who) => hasBegun(state, i + 1, who)) ? { assignment: i + 1, title } : [],
   );
-  return { name: names.of(pseudonyms[0] ?? ''), meetings: [...new Set(meetings)], homework };
+  return { name: personalData.of(pseudonyms[0] ?? ''), meetings: [...new Set(meetings)], homework };
 }

@@ -35,22 +35,24 @@ export const RECORD_HANDLERS = {
   }),
 
   records: asInstructor(async (classroom, { command }, { author, sees }) => {
-    const { names } = classroom;
+    const { personalData } = classroom;
     const refusal = command === undefined ? null : await classroom.records.run(command, newToken, author);
     if (refusal !== null) return refusal;
-    const records = recordViews(names.register, names.of, deletionRequests(classroom.state)).map((listed) => {
-      const view = withSection(classroom.state, names.register, listed);
-      const record = names.recordOf(view.record);
-      const { adjustments = {}, uploaded = {} } = record ?? {};
-      const unapproved = record === null ? [] : unapprovedIn(names.enrolled(), record);
-      return {
-        ...view,
-        ...(record && record.pseudonyms.length > 0 && { devices: deviceViews(classroom.state, record) }),
-        ...(unapproved.length > 0 && { unapproved }),
-        ...(Object.keys(adjustments).length > 0 && { adjustments }),
-        ...(Object.keys(uploaded).length > 0 && { uploaded }),
-      };
-    });
+    const records = recordViews(personalData.register, personalData.of, deletionRequests(classroom.state)).map(
+      (listed) => {
+        const view = withSection(classroom.state, personalData.register, listed);
+        const record = personalData.recordOf(view.record);
+        const { adjustments = {}, uploaded = {} } = record ?? {};
+        const unapproved = record === null ? [] : unapprovedIn(personalData.enrolled(), record);
+        return {
+          ...view,
+          ...(record && record.pseudonyms.length > 0 && { devices: deviceViews(classroom.state, record) }),
+          ...(unapproved.length > 0 && { unapproved }),
+          ...(Object.keys(adjustments).length > 0 && { adjustments }),
+          ...(Object.keys(uploaded).length > 0 && { uploaded }),
+        };
+      },
+    );
     return { ok: true, records: records.filter(({ record }) => sees(record)) };
   }),
 
@@ -80,20 +82,20 @@ async function deleteName({ enrolment, attempts, reasons }: Classroom, who: stri
 
 /** Without a key, a student keeps their record, unless the new name is that of a roster entry for which nobody has come. */
 async function rename(classroom: Classroom, who: string, raw: string, key?: StudentKey): Promise<Refused | null> {
-  const { names, enrolment } = classroom;
+  const { personalData, enrolment } = classroom;
   const name = tidyName(raw);
   if (name === null) return refused('bad-name');
-  const identity = names.identify({ name, identifier: null });
+  const identity = personalData.identify({ name, identifier: null });
   const fits = identity.is === 'settled' ? [...identity.fits, ...[identity.identified ?? []].flat()] : [];
   const others = fits.filter(({ pseudonyms }) => !pseudonyms.includes(who));
   const rivals = enrolment.studentsAmong(others, name);
-  if (key === undefined && rivals.some((one) => sameName(names.of(one) ?? '', name)))
+  if (key === undefined && rivals.some((one) => sameName(personalData.of(one) ?? '', name)))
     return refused('name-taken', { name });
   const [only] = rivals.length === 0 && others.length === 1 ? others : [];
   // Don't match a roster entry by the new name alone if the two records clash, or an override would stop counting.
-  const clashes = clashesBetween(only, names.recordOf(who) ?? {});
+  const clashes = clashesBetween(only, personalData.recordOf(who) ?? {});
   const wanted = key ?? (clashes.length === 0 ? only?.listed?.key : undefined);
   const refusal = wanted === undefined ? null : await enrolment.match(who, wanted, name);
-  if (refusal === null) await enrolment.rename(who, key === undefined ? name : names.labelFor(who, name));
+  if (refusal === null) await enrolment.rename(who, key === undefined ? name : personalData.labelFor(who, name));
   return refusal;
 }

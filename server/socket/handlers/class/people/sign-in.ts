@@ -24,9 +24,9 @@ export const SIGN_IN_HANDLERS = {
     return link === null || typeof link === 'string' ? { ok: true, link } : link;
   }),
 
-  waitingAccounts: asInstructor(async ({ studentAccounts, names }, { command }) => {
+  waitingAccounts: asInstructor(async ({ studentAccounts, personalData }, { command }) => {
     const refusal = command === undefined ? null : await studentAccounts.run(command, newToken);
-    return refusal ?? { ok: true, accounts: waitingAccountViews(names.register) };
+    return refusal ?? { ok: true, accounts: waitingAccountViews(personalData.register) };
   }),
 
   tieAccount: asInstructor(async (classroom, { proof }, { deps, author: { by } }) => {

@@ -67,7 +67,7 @@ test('a section is shown no other section’s moments, and its assistant can sho
   const { live, moments } = await classWithDebrief('sections');
   const [moment] = moments;
   for (const section of ['A', 'B']) await live.teach({ type: 'add-section', section });
-  const records = live.people.map(({ student }) => live.classroom.names.recordOf(student).id);
+  const records = live.people.map(({ student }) => live.classroom.personalData.recordOf(student).id);
   await live.teach({ type: 'move-to-section', records, section: 'B' });
   const assistant = await assistantOf(live, ['A']);
   await live.teach({ type: 'hold-meeting', from: 2, meeting: 2, section: 'A' });

@@ -19,7 +19,7 @@ async function gameOf({ desk, server }, session) {
   return { ...verdict, players, events: record.events, acts: actRows(record, verdict.verdict.violations) };
 }
 
-const recordOf = (live, student) => live.classroom.names.recordOf(student).id;
+const recordOf = (live, student) => live.classroom.personalData.recordOf(student).id;
 
 describe.each(Object.keys(GAMES))('a meeting of %s', (kind) => {
   test.each(isLong ? seedsFrom(1, 8) : [1])(
