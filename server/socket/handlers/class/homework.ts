@@ -12,7 +12,7 @@ import { isOverridden, shownIdOf } from '#shared/class/people/devices/devices.ts
 import { homeworkColumnId } from '#shared/class/base/columns.ts';
 import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
 import type { Person } from '#shared/class/base/people.ts';
-import type { WorkerCaller } from '#shared/host/class/homework/identities.ts';
+import type { HomeworkCaller } from '#shared/host/class/homework/identities.ts';
 import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { worksheetView, type WorksheetView } from '#shared/class/homework/worksheets.ts';
@@ -34,21 +34,21 @@ import { hasTry } from '#shared/class/marks/whose-work/begun-tries.ts';
 
 export const HOMEWORK_HANDLERS = {
   assignment: withClassCode((classroom, { assignment: number, as }) => {
-    const { state, personalData, workers } = classroom;
+    const { state, personalData, identities } = classroom;
     const assignment = assignmentIn(state, number);
     if (assignment === null) return refused('unknown-assignment');
     const known = as === undefined ? null : personalData.deviceWith(hashToken(as));
     const device = known?.hasProof || !state.linksOnly ? known : null;
-    const worker = as === undefined || device ? undefined : workerWith(classroom, number, hashToken(as));
-    const reader = device?.record.id ?? worker;
+    const person = as === undefined || device ? undefined : personWith(classroom, number, hashToken(as));
+    const reader = device?.record.id ?? person;
     const terms = device
-      ? workers.termsOf(device.record, device.part, number)
-      : workers.termsOfPerson(worker ?? '', number);
+      ? identities.termsOf(device.record, device.part, number)
+      : identities.termsOfPerson(person ?? '', number);
     const now = classroom.now();
-    const shown = device?.own ?? ownWork(classroom, worker);
+    const shown = device?.own ?? ownWork(classroom, person);
     const card = assignmentCard(state, number, assignment, deadlineView(assignment, now, terms), shown);
     const isOpenTo = (record: StudentRecord): boolean =>
-      deadlineView(assignment, now, workers.termsOf(record, null, number)).open;
+      deadlineView(assignment, now, identities.termsOf(record, null, number)).open;
     const hasTried = (record: StudentRecord): boolean =>
       record.pseudonyms.some((who) => hasTry(state, { assignment: number }, who));
     const name = device && (personalData.nameOfDevice(device) ?? shownIdOf(device));
@@ -102,7 +102,7 @@ export const HOMEWORK_HANDLERS = {
   worksheet: withClassCode(async (classroom, { assignment: number, token, command }, { deps }) => {
     const assignment = assignmentIn(classroom.state, number);
     if (assignment === null || !('task' in assignment)) return refused('unknown-assignment');
-    const opened = classroom.workers.sheetWith(number, hashToken(token));
+    const opened = classroom.identities.sheetWith(number, hashToken(token));
     if ('ok' in opened) return opened;
     const { person } = opened;
     if (command !== undefined) {
@@ -125,7 +125,7 @@ export const HOMEWORK_HANDLERS = {
         sheet,
         worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now),
       ),
-      deadline: deadlineView(assignment, now, classroom.workers.termsOfPerson(person, number)),
+      deadline: deadlineView(assignment, now, classroom.identities.termsOfPerson(person, number)),
     };
   }),
 
@@ -151,7 +151,7 @@ async function callerOf(
   { as, name, ...said }: Omit<Requests['beginWorksheet'], 'code' | 'assignment' | 'token'>,
   token: string,
   caller: Caller,
-): Promise<WorkerCaller | Refused> {
+): Promise<HomeworkCaller | Refused> {
   if (as !== undefined) return { as: hashToken(as) };
   if (name === undefined) return refused('bad-request', { at: 'name' });
   if (classroom.whoHas(hashToken(token)) === INSTRUCTOR) return refused('not-student');
@@ -174,7 +174,7 @@ function withoutReplacedMark(
 /** What somebody who has begun homework is told about their name. */
 function toldTo(
   { personalData }: Classroom,
-  who: WorkerCaller,
+  who: HomeworkCaller,
   tokenHash: string,
 ): { name?: string; provisional?: true } {
   const device = personalData.deviceWith('as' in who ? who.as : tokenHash);
@@ -183,8 +183,8 @@ function toldTo(
 }
 
 /** The person whose worksheet or attempt at this assignment the token opens. */
-function workerWith({ state, workers }: Classroom, assignment: number, tokenHash: string): Person | undefined {
-  const sheet = workers.sheetWith(assignment, tokenHash);
+function personWith({ state, identities }: Classroom, assignment: number, tokenHash: string): Person | undefined {
+  const sheet = identities.sheetWith(assignment, tokenHash);
   if (!('ok' in sheet)) return sheet.person;
   // Requiring links signs out the worksheets that were begun with only a name, but not the attempts.
   const attempt = state.linksOnly ? null : attemptByToken(state, tokenHash);

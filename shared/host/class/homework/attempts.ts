@@ -32,7 +32,7 @@ import { markScene } from '#shared/learning/lessons/scene-questions.ts';
 import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
-import type { HomeworkWorkers, WorkRequest } from './identities.ts';
+import type { HomeworkIdentities, WorkRequest } from './identities.ts';
 import type { PersonalData } from '../people/personal-data.ts';
 import type { HomeworkLog } from './types.ts';
 
@@ -53,7 +53,7 @@ export class Attempts {
   readonly #log: HomeworkLog;
   readonly #personalData: PersonalData;
   readonly #rooms: ClassRooms;
-  readonly #workers: HomeworkWorkers;
+  readonly #identities: HomeworkIdentities;
   readonly #deps: ClassDeps;
   /** Whether `scoreOld` has already looked for attempts that a stopped server left unscored. */
   #looked = false;
@@ -62,13 +62,13 @@ export class Attempts {
     log: HomeworkLog,
     personalData: PersonalData,
     rooms: ClassRooms,
-    workers: HomeworkWorkers,
+    identities: HomeworkIdentities,
     deps: ClassDeps,
   ) {
     this.#log = log;
     this.#personalData = personalData;
     this.#rooms = rooms;
-    this.#workers = workers;
+    this.#identities = identities;
     this.#deps = deps;
   }
 
@@ -80,7 +80,7 @@ export class Attempts {
       const asked = { assignment: number, role, lesson: request.lesson, at: wallTime() };
       const refusalFor = (terms: WorkTerms) =>
         attemptRefusal(this.#log.decided, { ...asked, ...terms, person: '', isExpected: true });
-      const expected = (await this.#workers.prepare(request, refusalFor)) ?? this.#workers.find(request);
+      const expected = (await this.#identities.prepare(request, refusalFor)) ?? this.#identities.find(request);
       if ('ok' in expected) return expected;
       const wish = {
         ...asked,
@@ -100,10 +100,10 @@ export class Attempts {
       // Somebody else may have taken the last free attempt meanwhile.
       if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Somebody else may also have taken the name or the next pseudonym.
-      const found = this.#workers.find(request);
+      const found = this.#identities.find(request);
       if ('ok' in found) return found;
       const { person, device, by } = found;
-      const refusal = await this.#workers.start(found, {
+      const refusal = await this.#identities.start(found, {
         type: 'attempt',
         ...wish,
         person,
@@ -117,7 +117,7 @@ export class Attempts {
     const attempt = attemptByToken(this.#log.state, token);
     const room = attempt === null ? null : await rooms.find(attempt.room);
     if (attempt === null || room === null) return refused('moved');
-    await this.#workers.storeName(attempt.person, request);
+    await this.#identities.storeName(attempt.person, request);
     // The token may have been revoked meanwhile.
     if (attemptByToken(this.#log.state, token) === null) return refused('bad-token');
     return (await this.settle(room, attempt)) ?? attempt;
@@ -130,7 +130,7 @@ export class Attempts {
       const at = this.#deps.wallTime();
       const refusalFor = (terms: WorkTerms) =>
         worksheetRefusal(this.#log.decided, { assignment, at, ...terms, person: '', isExpected: true });
-      const found = (await this.#workers.prepare(request, refusalFor)) ?? this.#workers.find(request);
+      const found = (await this.#identities.prepare(request, refusalFor)) ?? this.#identities.find(request);
       if ('ok' in found) return found;
       const command = {
         type: 'begin-worksheet',
@@ -144,11 +144,11 @@ export class Attempts {
         concepts: conceptsFor(this.#log.decided, assignment, found.held),
         ...found.terms,
       } as const;
-      const refusal = await this.#workers.start(found, command);
+      const refusal = await this.#identities.start(found, command);
       if (refusal !== null) return refusal;
     }
     const sheet = worksheetByToken(this.#log.state, assignment, token);
-    if (sheet !== null) await this.#workers.storeName(sheet.person, request);
+    if (sheet !== null) await this.#identities.storeName(sheet.person, request);
     return sheet ?? refused('moved');
   }
 

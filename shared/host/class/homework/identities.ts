@@ -24,17 +24,17 @@ import type { OfType } from '#shared/class/base/part.ts';
 import type { HomeworkInternalCommand } from '#shared/class/homework/types.ts';
 
 /** A typed name, or the hash of a device's or a worksheet's token. It is looked up when the work begins, as it may be revoked. */
-export type WorkerCaller = Introduction | { readonly as: string } | { readonly worksheet: string };
+export type HomeworkCaller = Introduction | { readonly as: string } | { readonly worksheet: string };
 
 export interface WorkRequest {
   readonly assignment: number;
-  readonly caller: WorkerCaller;
+  readonly caller: HomeworkCaller;
   readonly tokenHash: string;
 }
 
 type DevicePart = Pick<StoredRecord, 'unknown' | 'untold'>;
 
-export interface Worker {
+export interface HomeworkIdentity {
   readonly person: Person;
   /** The hash of their device's token, if they gave it. */
   readonly device: string | undefined;
@@ -48,7 +48,7 @@ export interface Worker {
   readonly newcomer?: Newcomer | PlacedName;
 }
 
-export class HomeworkWorkers {
+export class HomeworkIdentities {
   readonly #log: HomeworkLog;
   readonly #personalData: PersonalData;
   readonly #admission: Admission;
@@ -111,7 +111,7 @@ export class HomeworkWorkers {
   }
 
   /** The request's token is that of the new attempt or worksheet. With a typed name, it becomes the device's own. */
-  find({ caller, assignment, tokenHash: token }: WorkRequest): Worker | Refused {
+  find({ caller, assignment, tokenHash: token }: WorkRequest): HomeworkIdentity | Refused {
     const { decided } = this.#log;
     if ('worksheet' in caller) {
       const sheet = this.sheetWith(assignment, caller.worksheet);
@@ -130,7 +130,7 @@ export class HomeworkWorkers {
     }
     const device = this.#deviceOf(caller, token);
     if (decided.linksOnly && !device?.hasProof) return refused('link-required');
-    if (device !== null) return this.#workerOn(device, assignment);
+    if (device !== null) return this.#identityOn(device, assignment);
     if ('as' in caller) return refused('bad-token');
     const placed = this.#admission.place(caller, token);
     if ('ok' in placed) return placed;
@@ -150,17 +150,17 @@ export class HomeworkWorkers {
     };
   }
 
-  #deviceOf(caller: Exclude<WorkerCaller, { worksheet: string }>, token: string): Device | null {
+  #deviceOf(caller: Exclude<HomeworkCaller, { worksheet: string }>, token: string): Device | null {
     return deviceIn(this.#personalData.enrolled(this.#log.decided), 'as' in caller ? caller.as : token);
   }
 
-  #workerOn(device: Device, assignment: number): Worker | Refused {
+  #identityOn(device: Device, assignment: number): HomeworkIdentity | Refused {
     const { decided } = this.#log;
     const { held, record, part, hasProof, token } = device;
     const name = this.#personalData.nameOfDevice(device) ?? shownIdOf(device);
     if (device.student === null && !isAdmissible(decided, record)) return refused('not-on-roster', { name });
     if (!isAssignedTo(decided, assignment, held)) return refused('not-assigned');
-    const worker = {
+    const identity = {
       device: token,
       by: starterOf(decided, assignment, record, { trust: trustOf(record, part), record: record.id }),
       terms: this.termsOf(record, part, assignment),
@@ -168,12 +168,12 @@ export class HomeworkWorkers {
       isExpected: hasProof || record.listed !== null,
     };
     const person = personFor(this.#doing(assignment), device);
-    return person ? { ...worker, person } : { ...worker, person: nextPerson(decided), newcomer: { part, name } };
+    return person ? { ...identity, person } : { ...identity, person: nextPerson(decided), newcomer: { part, name } };
   }
 
   /** Starts an attempt or a worksheet, and names the person if they are new. */
   async start(
-    { person, newcomer }: Worker,
+    { person, newcomer }: HomeworkIdentity,
     command: OfType<HomeworkInternalCommand, 'attempt' | 'begin-worksheet'>,
   ): Promise<Refused | null> {
     const before = this.#log.decided;

@@ -25,7 +25,7 @@ import { Attempts } from '../homework/attempts.ts';
 import type { HostDowntime } from '../../base/clock.ts';
 import { Admission } from '../people/admission.ts';
 import { DeviceCommands } from '../marks/device-commands.ts';
-import { HomeworkWorkers } from '../homework/identities.ts';
+import { HomeworkIdentities } from '../homework/identities.ts';
 import { Pairing } from '../people/pairing.ts';
 import { ticketHolderFor } from '#shared/class/marks/whose-work/meeting-work.ts';
 import { withTryBegun } from '#shared/class/marks/whose-work/begun-tries.ts';
@@ -104,7 +104,7 @@ export class Classroom implements RegistryItem {
   readonly records: RecordCommands;
   readonly admission: Admission;
   readonly pairing: Pairing;
-  readonly workers: HomeworkWorkers;
+  readonly identities: HomeworkIdentities;
   readonly #deps: ClassDeps;
   readonly #log: WholeLog;
   readonly #rooms: ClassRooms;
@@ -160,8 +160,11 @@ export class Classroom implements RegistryItem {
     this.records = new RecordCommands({ log, personalData, enrolment, adjustments, devices });
     this.pairing = new Pairing({ log, personalData, presence, enrolment }, deps);
     this.admission = new Admission(log, personalData, enrolment, this.pairing, hooks, deps);
-    this.workers = new HomeworkWorkers(log, this.personalData, this.admission, deps);
-    this.attempts = new Attempts(log, personalData, this.#rooms, this.workers, { ...deps, wallTime: () => this.now() });
+    this.identities = new HomeworkIdentities(log, this.personalData, this.admission, deps);
+    this.attempts = new Attempts(log, personalData, this.#rooms, this.identities, {
+      ...deps,
+      wallTime: () => this.now(),
+    });
     this.uploads = new GradebookUploads(log, this.personalData);
     this.team = new Team(log, this.personalData, presence, deps);
     this.access = new TeamAccess(log, personalData, deps);
@@ -320,7 +323,7 @@ export class Classroom implements RegistryItem {
     const context = {
       student: this.personalData.studentOf(sheet.person),
       now: this.now(),
-      ...this.workers.termsOfPerson(sheet.person, sheet.assignment),
+      ...this.identities.termsOfPerson(sheet.person, sheet.assignment),
     };
     this.#log.run(
       null,
