@@ -13,7 +13,7 @@ import { teacherByToken } from '#shared/class/people/students.ts';
 import { sittingOf } from '#shared/class/meetings/sittings.ts';
 
 export const WHOLE_HANDLERS = {
-  openClass: async (caller, { token, settings, plan, passphrase, password, proof, mustTie, rehearsal }) => {
+  openClass: async (caller, { token, settings, plan: agenda, passphrase, password, proof, mustTie, rehearsal }) => {
     const { deps, throttle } = caller;
     const founder = await classCreatorOf(proof, mustTie === true && rehearsal !== true, deps);
     if (founder !== null && 'ok' in founder) return founder;
@@ -24,7 +24,7 @@ export const WHOLE_HANDLERS = {
     if (deps.disk.isNearlyFull) return refused('storage-full');
     return throttle.open('class', async () => {
       const hashed = () => hashPassphrase(passphrase ?? null);
-      const opened = await deps.classes.open(hashToken(token), hashed, settings, plan, kind);
+      const opened = await deps.classes.open(hashToken(token), hashed, settings, agenda, kind);
       if ('ok' in opened) return opened;
       const answer = { ok: true, code: opened.code, token } as const;
       if (founder === null || rehearsal === true) return answer;

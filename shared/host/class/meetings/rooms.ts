@@ -189,12 +189,12 @@ export class ClassRooms {
       classControl.settle(settingsFor(meetingProtocol(this.#deps.protocols, decided).outline, decided, room.code));
     }
     await this.#battles.follow(room, state);
-    await this.#followMissions(room, state);
-    await this.#followPlan(room, state);
+    await this.#followNights(room, state);
+    await this.#followAgenda(room, state);
   }
 
   /** The class seats a room for its next night first, and the room starts it once that is durable. */
-  async #followMissions(room: Room, state: MeetingsState): Promise<void> {
+  async #followNights(room: Room, state: MeetingsState): Promise<void> {
     const { code, classControl } = room;
     const { decided } = this.#log;
     const { outline } = meetingProtocol(this.#deps.protocols, decided);
@@ -215,7 +215,7 @@ export class ClassRooms {
   }
 
   /** A round's game starts with its agenda step and ends at a later one. A manually started game continues. */
-  async #followPlan(room: Room, state: MeetingsState): Promise<void> {
+  async #followAgenda(room: Room, state: MeetingsState): Promise<void> {
     const { plan, played, round } = state;
     const { since } = plan;
     const last = played.findLast((one) => one.room === room.code);

@@ -50,13 +50,13 @@ export class Classes extends Registry<Classroom> {
     link: string,
     passphrase: () => Promise<string>,
     chosen?: ClassSettings,
-    plan?: readonly StoredStep[],
+    agenda?: readonly StoredStep[],
     kind: ClassKind = 'real',
   ): Promise<Classroom | Refused> {
     const protocol = findProtocol(selectableProtocols(this.#deps.protocols), chosen?.room ?? {});
     if (protocol === undefined) return refused('not-offered');
     // The default agenda has games, so a protocol that can't be played starts with its first prepared agenda.
-    const steps = plan ?? (hasSeats(protocol.outline) ? undefined : presetAgendas(protocol.outline)[0]);
+    const steps = agenda ?? (hasSeats(protocol.outline) ? undefined : presetAgendas(protocol.outline)[0]);
     const misfit = firstStepRefusal(protocol.outline, steps ?? []);
     if (misfit) return refused(misfit);
     const settings = chosen ?? { room: defaultSettings(protocol.outline), leftovers: 'bots' };

@@ -220,7 +220,7 @@ export class Classroom implements RegistryItem {
     return this.#log.writer.stalled;
   }
 
-  get plan(): ShownAgenda {
+  get agenda(): ShownAgenda {
     return shownAgenda(this.state.plan);
   }
 
@@ -231,7 +231,7 @@ export class Classroom implements RegistryItem {
 
   viewFor(viewer: ClassViewer): ClassView | null {
     const { who, teacher, atServer } = viewer;
-    if (who === INSTRUCTOR) return this.#deskView(this.team.find(teacher), atServer);
+    if (who === INSTRUCTOR) return this.#dashboardViewFor(this.team.find(teacher), atServer);
     const device = this.deviceOf(viewer);
     return device && studentView(this, who, device);
   }
@@ -257,7 +257,7 @@ export class Classroom implements RegistryItem {
     return pseudonyms.flatMap((who) => students.get(who)?.token ?? absent.get(who) ?? []);
   }
 
-  #deskView(teacher: Teacher | null, atServer: boolean): DashboardView | null {
+  #dashboardViewFor(teacher: Teacher | null, atServer: boolean): DashboardView | null {
     const view = dashboardView(this, atServer);
     return teacher === OWNER ? view : teacher && colleagueView(view, teacher, this);
   }

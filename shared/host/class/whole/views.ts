@@ -72,7 +72,7 @@ interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | '
   readonly protocols: ClassProtocols;
   readonly state: ClassState;
   readonly decided: ClassState;
-  readonly plan: ShownAgenda;
+  readonly agenda: ShownAgenda;
   readonly personalData: PersonalData;
   readonly reasons: ClassReasons;
   readonly presence: ClassPresence;
@@ -231,7 +231,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     warnings: classroom.warnings,
     discussion: discussion && { ...discussion, ...classroom.reasons.dashboardField },
     highlight: highlightedMoment(state),
-    agenda: agendaOf(classroom.plan, elapsed),
+    agenda: agendaView(classroom.agenda, elapsed),
     ...((personalData.sections.length > 0 || state.sections) && { sections: personalData.sections }),
     roster: personalData.roster,
     records: {
@@ -248,10 +248,10 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   };
 }
 
-function agendaOf(plan: ShownAgenda, elapsed: number | null): AgendaView {
-  const { steps, at, slide, beat, finished, previous } = plan;
-  const held = PINNED_SCREENS.find((scene) => scene === plan.held) ?? null;
-  const games = gamesOf(plan);
+function agendaView(agenda: ShownAgenda, elapsed: number | null): AgendaView {
+  const { steps, at, slide, beat, finished, previous } = agenda;
+  const held = PINNED_SCREENS.find((scene) => scene === agenda.held) ?? null;
+  const games = gamesOf(agenda);
   return {
     steps,
     at,
@@ -261,19 +261,19 @@ function agendaOf(plan: ShownAgenda, elapsed: number | null): AgendaView {
     elapsed,
     held,
     games,
-    nightsHeld: plan.nightsHeld ?? false,
-    ...(plan.heldRooms && { heldRooms: plan.heldRooms }),
-    gamesAt: games === 'none' ? null : gamesAt(plan),
+    nightsHeld: agenda.nightsHeld ?? false,
+    ...(agenda.heldRooms && { heldRooms: agenda.heldRooms }),
+    gamesAt: games === 'none' ? null : gamesAt(agenda),
     previous,
   };
 }
 
 const ACTIVITY = memo<StepView>();
 
-function activityOf(plan: ShownAgenda): StepView {
-  return ACTIVITY([plan], () => {
-    const step = plan.steps[plan.at];
-    return { kind: step?.kind ?? 'arrive', games: gamesOf(plan), ...(step && rulesOf(step).shown?.(step, plan)) };
+function activityOf(agenda: ShownAgenda): StepView {
+  return ACTIVITY([agenda], () => {
+    const step = agenda.steps[agenda.at];
+    return { kind: step?.kind ?? 'arrive', games: gamesOf(agenda), ...(step && rulesOf(step).shown?.(step, agenda)) };
   });
 }
 
@@ -388,7 +388,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     ...personalData.provisionalField(device),
     ...(lockedOut && { lockedOut }),
     ...protocolField(state.settings.room),
-    activity: isOutside ? { kind: 'arrive', games: 'none' } : activityOf(classroom.plan),
+    activity: isOutside ? { kind: 'arrive', games: 'none' } : activityOf(classroom.agenda),
     more: nextGame >= 0,
     ...(ahead.slice(0, nextGame + 1).some((step) => traitsOf(step).introduces) && { beforeBriefing: true }),
     place,
