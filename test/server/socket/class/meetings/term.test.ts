@@ -1,9 +1,14 @@
 /** Meetings' dates, the homework that follows a meeting, and the Meetings tab's summary of both. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { sittingAttendance, sparesAbsentees, understandingAt } from '#client/class/dashboard/term/results.ts';
-import { homeworkProgressOf } from '#client/class/meetings/term.ts';
+import {
+  homeworkProgressOf,
+  endCommand,
+  homeworkAfter,
+  sittingStatusOf,
+  usualDeadline,
+} from '#client/class/meetings/term.ts';
 import { deadlineInAWeek } from '#client/class/meetings/dates.ts';
-import { endCommand, homeworkAfter, sittingStatusOf, usualDeadline } from '#client/class/meetings/term.ts';
 import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
 import { isFallingBehind } from '#shared/class/marks/gradebook.ts';
 import { splitMaterial } from '#shared/class/material/pieces.ts';
