@@ -50,7 +50,7 @@ export function meetingView(state: ClassState, shown: MeetingWithSteps, sections
     return meeting === shown.number && (sections === null || sections.includes(section ?? ''));
   };
   const stepsAt = (sitting: number): AgendaView['steps'] => {
-    const taught = state.taught?.get(sitting);
+    const taught = state.taughtAgendas?.get(sitting);
     return taught === undefined ? shown.steps : shownSteps(taught);
   };
   const sittings = state.term.ended.flatMap(({ began }, i) =>
@@ -60,7 +60,7 @@ export function meetingView(state: ClassState, shown: MeetingWithSteps, sections
   );
   const tallies = talliesIn(state);
   const votes = state.discussions
-    .filter(({ meeting, stage }) => isIncluded(meeting) && (meeting < state.meeting || stage === 'revealed'))
+    .filter(({ meeting, stage }) => isIncluded(meeting) && (meeting < state.sitting || stage === 'revealed'))
     .flatMap(({ number, meeting, question, step }) => {
       const { first = {}, second = {} } = tallies.get(number) ?? {};
       const { section } = sittingOf(state, meeting);
@@ -70,7 +70,7 @@ export function meetingView(state: ClassState, shown: MeetingWithSteps, sections
         : { number, section, question, first, second, ...(title && { title }) };
     });
   const unlisted = [...state.expired.keys()]
-    .flatMap((session) => state.marking.games.get(session)?.scope ?? [])
+    .flatMap((session) => state.gradebook.games.get(session)?.scope ?? [])
     .filter((scope) => 'meeting' in scope && isIncluded(scope.meeting));
   return {
     ...shown,

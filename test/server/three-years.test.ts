@@ -24,7 +24,7 @@ async function taughtTerm() {
     await live.restart();
     await live.pass(3);
     await live.next();
-    await live.pass(400, () => live.classroom.state.played.length === 2 * week);
+    await live.pass(400, () => live.classroom.state.games.length === 2 * week);
     await live.next();
     for (const stage of ['talk', 'second-vote'])
       await live.teach({ type: 'advance-discussion', discussion: week, stage });

@@ -51,7 +51,7 @@ export class BattleClass {
   }
 
   placeOf({ student }) {
-    return this.classroom.state.students.get(student).place;
+    return this.classroom.state.present.get(student).place;
   }
 
   async teach(command) {
@@ -60,7 +60,7 @@ export class BattleClass {
   }
 
   next() {
-    const { at } = this.classroom.state.plan;
+    const { at } = this.classroom.state.agenda;
     return this.teach({ type: 'go', from: at, to: at + 1 });
   }
 

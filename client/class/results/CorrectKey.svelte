@@ -1,7 +1,7 @@
 <script lang="ts">
   import { correctedOptions } from '#shared/class/marks/keys/answer-keys.ts';
   import type { Scope } from '#shared/class/base/activities.ts';
-  import { rightOptions, type KeyedOwn } from '#shared/class/base/questions.ts';
+  import { rightOptions, type InstructorQuestion } from '#shared/class/base/questions.ts';
   import { countPicks } from '#shared/class/meetings/ticket/ticket-contents.ts';
   import type { Refused } from '#shared/wire/refusal.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
@@ -14,7 +14,7 @@
   interface Props {
     scope: Scope;
     index: number;
-    question: KeyedOwn;
+    question: InstructorQuestion;
     model: Pick<ClassModel, 'teach' | 'request' | 'view' | 'may'>;
   }
   let { scope, index, question, model }: Props = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
-  import { isOwn, type KeyedOwn, rightOptions, type ClassQuestion } from '#shared/class/base/questions.ts';
+  import { isOwn, type InstructorQuestion, rightOptions, type ClassQuestion } from '#shared/class/base/questions.ts';
   import type { AttemptOutcome } from '#shared/class/evidence/work-marks.ts';
   import type { EvidenceView } from '#shared/wire/marks-view.ts';
   import { m } from '#messages';
@@ -23,7 +23,7 @@
     /** Leaves out the headings that say what is graded. */
     isBare?: boolean;
     /** Shown below each of the instructor's own ticket questions, with its index among those. */
-    belowOwn?: Snippet<[KeyedOwn, number]>;
+    belowOwn?: Snippet<[InstructorQuestion, number]>;
   }
   let { evidence, isUngraded = false, isBare = false, belowOwn }: Props = $props();
 

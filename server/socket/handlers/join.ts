@@ -85,7 +85,7 @@ async function classCard(
   const { state } = classroom;
   const { name, locked, rehearsal } = state;
   const homework = publicHomework(state, classroom.now());
-  const expectsStudents = state.plan.since === null ? !isInRecess(state) : isMeetingOn(state, classroom.now());
+  const expectsStudents = state.agenda.since === null ? !isInRecess(state) : isMeetingOn(state, classroom.now());
   const offer = homework.length > 0 && { homework, ...(expectsStudents && { expectsStudents }) };
   return { class: { code, locked, ...(name && { name }), ...(rehearsal && { rehearsal }), ...offer }, home: code };
 }

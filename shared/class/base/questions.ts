@@ -20,7 +20,7 @@ export interface PosedOwnQuestion extends RichTextFlag {
   readonly options: readonly { readonly id: string; readonly text: string }[];
 }
 
-export interface KeyedOwn extends PosedOwnQuestion {
+export interface InstructorQuestion extends PosedOwnQuestion {
   readonly key: string;
   /** Earlier keys that still count as right. */
   readonly alsoRight?: readonly string[];
@@ -31,13 +31,13 @@ export interface KeyedOwn extends PosedOwnQuestion {
 }
 
 export type PosedClassQuestion = PosedQuestion | PosedOwnQuestion;
-export type ClassQuestion = Question | KeyedOwn;
+export type ClassQuestion = Question | InstructorQuestion;
 
 /** A question of the agenda, as it is asked in a meeting on this protocol. Another protocol's concept is dropped. */
 export function keyOwnQuestion(
   outline: Outline,
   { text, options, answer, explanation = '', concept, rich }: OwnQuestion,
-): KeyedOwn {
+): InstructorQuestion {
   const idOf = (index: number): string => 'abcdef'.charAt(index);
   return {
     concept: conceptsOf(outline).find((one) => one === concept) ?? null,
@@ -49,7 +49,10 @@ export function keyOwnQuestion(
   };
 }
 
-export function rightOptions({ key, alsoRight = [] }: Pick<KeyedOwn, 'key' | 'alsoRight'>): readonly string[] {
+export function rightOptions({
+  key,
+  alsoRight = [],
+}: Pick<InstructorQuestion, 'key' | 'alsoRight'>): readonly string[] {
   return [key, ...alsoRight];
 }
 

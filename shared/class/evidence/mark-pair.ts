@@ -3,7 +3,7 @@ import type { Named } from '../../engine/game/protocol-id.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import type { Activity, Scope } from '../base/activities.ts';
 import type { Student } from '../base/people.ts';
-import type { KeyedOwn } from '../base/questions.ts';
+import type { InstructorQuestion } from '../base/questions.ts';
 import type { MarkKind, ColumnId } from '../base/columns.ts';
 
 /**
@@ -176,7 +176,7 @@ export interface Term {
   /** The number of questions in each meeting's ticket. The first answer fixes it, whatever happens to the agenda. */
   readonly ticketSizes: Readonly<Record<number, number>>;
   /** The instructor's questions among those, fixed at the same moment. A meeting without any is missing. */
-  readonly ticketQuestions: Readonly<Record<number, readonly KeyedOwn[]>>;
+  readonly ticketQuestions: Readonly<Record<number, readonly InstructorQuestion[]>>;
   /** The concepts that the agenda named for the ticket, also fixed by the first answer. */
   readonly ticketConcepts?: Readonly<Record<number, readonly Concept[]>>;
   /**

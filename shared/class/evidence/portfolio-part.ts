@@ -6,24 +6,24 @@ import { withChangeCounted, evolvePortfolio, decideCountColumn } from './portfol
 import type { EvidencePart, PortfolioDeclaration } from './types.ts';
 
 export const portfolioPart: EvidencePart<PortfolioDeclaration> = {
-  state: { portfolio: new Map(), shelves: new Map(), marking: NEW_GRADEBOOK_STATE },
+  state: { portfolio: new Map(), shelves: new Map(), gradebook: NEW_GRADEBOOK_STATE },
   commands: {
     'count-column': (state, command) => done(...decideCountColumn(state, command)),
   },
   events: {
-    'column-counted'({ marking }, { column, on }) {
-      const others = marking.leftOut.filter((one) => one !== column);
-      return { marking: withChangeCounted({ ...marking, leftOut: on ? others : [...others, column] }) };
+    'column-counted'({ gradebook }, { column, on }) {
+      const others = gradebook.leftOut.filter((one) => one !== column);
+      return { gradebook: withChangeCounted({ ...gradebook, leftOut: on ? others : [...others, column] }) };
     },
     // A game may end after one of its players was deleted.
-    observed: ({ portfolio, marking, deleted }, event) =>
+    observed: ({ portfolio, gradebook, deleted }, event) =>
       deleted.has(event.who)
         ? {}
-        : { portfolio: evolvePortfolio(portfolio, event), marking: withChangeCounted(marking) },
+        : { portfolio: evolvePortfolio(portfolio, event), gradebook: withChangeCounted(gradebook) },
   },
   follows: {
     // The dashboard's grid shows which question a student has reached, so pages must fetch it again.
-    skipped: ({ marking }) => ({ marking: withChangeCounted(marking) }),
+    skipped: ({ gradebook }) => ({ gradebook: withChangeCounted(gradebook) }),
     deleted: ({ portfolio, trails }, { who }) => ({
       trails: trails && mapped(trails, (all) => without(all, who)),
       portfolio: mapped(portfolio, (work) => without(work, who)),

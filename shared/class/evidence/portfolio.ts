@@ -5,9 +5,9 @@ import type { GradebookState } from './mark-pair.ts';
 import type { Scope } from '../base/activities.ts';
 import type { EvidenceState, EvidenceCommand, EvidenceEvent } from './types.ts';
 
-export const withChangeCounted = (marking: GradebookState): GradebookState => ({
-  ...marking,
-  changes: marking.changes + 1,
+export const withChangeCounted = (gradebook: GradebookState): GradebookState => ({
+  ...gradebook,
+  changes: gradebook.changes + 1,
 });
 
 export function evolvePortfolio(portfolio: Portfolio, event: WorkEvent): Portfolio {
@@ -29,23 +29,23 @@ export function evolvePortfolio(portfolio: Portfolio, event: WorkEvent): Portfol
   return withEntry(portfolio, scopeKey(event.scope), all);
 }
 
-export function withGame(marking: GradebookState, session: string, scope: Scope, marked: boolean): GradebookState {
-  return { ...marking, games: withEntry(marking.games, session, { scope, marked }) };
+export function withGame(gradebook: GradebookState, session: string, scope: Scope, marked: boolean): GradebookState {
+  return { ...gradebook, games: withEntry(gradebook.games, session, { scope, marked }) };
 }
 
-export function decideCountColumn({ marking }: EvidenceState, command: EvidenceCommand): readonly EvidenceEvent[] {
-  return marking.leftOut.includes(command.column) === command.on ? [{ ...command, type: 'column-counted' }] : [];
+export function decideCountColumn({ gradebook }: EvidenceState, command: EvidenceCommand): readonly EvidenceEvent[] {
+  return gradebook.leftOut.includes(command.column) === command.on ? [{ ...command, type: 'column-counted' }] : [];
 }
 
 /** Deletes these people's work and tries in one meeting or assignment. */
 export function withoutEvidence(state: EvidenceState, scope: Scope, people: readonly string[]): Partial<EvidenceState> {
-  const { portfolio, trails, tries, marking } = state;
+  const { portfolio, trails, tries, gradebook } = state;
   const others = <Value>(all: ReadonlyMap<string, ReadonlyMap<string, Value>>) =>
     mapped(all, (byPerson, key) => (key === scopeKey(scope) ? without(byPerson, people) : byPerson));
   return {
     trails: trails && others(trails),
     tries: tries && others(tries),
     portfolio: withEntry(portfolio, scopeKey(scope), without(workIn(portfolio, scope), people)),
-    marking: withChangeCounted(marking),
+    gradebook: withChangeCounted(gradebook),
   };
 }

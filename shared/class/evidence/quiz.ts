@@ -20,7 +20,7 @@ import {
   withoutKey,
   type ClassQuestion,
   type QuestionSeed,
-  type KeyedOwn,
+  type InstructorQuestion,
   type QuizEntry,
   type PosedClassQuestion,
   type QuizCommand,
@@ -57,7 +57,7 @@ export interface Quiz extends GeneratorField, SchemeField {
    * The instructor's questions, which `size` includes. They come last, so the ticket is fixed before anybody is shown one,
    * and no edit of the agenda can change a question that is on a screen.
    */
-  readonly own: readonly KeyedOwn[];
+  readonly own: readonly InstructorQuestion[];
   /** The concept of each generated question. Null: it is chosen by what is least certain about the student. */
   readonly blueprint: ((protocols: Outlined) => readonly Concept[]) | null;
   /** For homework that goes on until it is mastered. It then chooses the concepts, and `size` grows with each mistake. */
@@ -237,7 +237,7 @@ function draw(
   quiz: Quiz,
   posed: readonly QuestionSeed[],
 ): QuestionSeed {
-  const seed = hashOf(`${state.link} ${questionId(quiz, posed.length)}`);
+  const seed = hashOf(`${state.ownerTokenHash} ${questionId(quiz, posed.length)}`);
   const last = posed.at(-1)?.concept;
   const planned = quiz.mastery ? conceptAfter(quiz.mastery, last) : quiz.blueprint?.(protocols)[posed.length];
   const concept = planned ?? conceptInDoubt(state, quiz, last, seed);

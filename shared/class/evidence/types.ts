@@ -28,7 +28,7 @@ export interface PortfolioDeclaration {
     readonly shelves: ReadonlyMap<string, number>;
     /** By scope and then by student or person, for the work that is on those shelves. */
     readonly trails?: ReadonlyMap<string, ReadonlyMap<string, ShelvedTrails>> | undefined;
-    readonly marking: GradebookState;
+    readonly gradebook: GradebookState;
   };
   commands: { readonly type: 'count-column'; readonly column: ColumnId; readonly on: boolean };
   events:

@@ -107,7 +107,7 @@ export const assignmentsPart: HomeworkPart<AssignmentsDeclaration> = {
       return { drafts: at === -1 ? [...drafts, saved] : drafts.with(at, saved), lastDraft: Math.max(id, lastDraft) };
     },
     'draft-dropped': ({ drafts = [] }, { draft }) => ({ drafts: drafts.filter(({ id }) => id !== draft) }),
-    'start-set': (_, { at }) => ({ start: at }),
+    'start-set': (_, { at }) => ({ termStart: at }),
     assigned(state, event) {
       const { title, until, records, practice, required, meeting, scheme, generator, introductory } = event;
       const homework =

@@ -25,7 +25,7 @@ import type { RecordId, Person } from '../base/people.ts';
 import type { Section, SectionDeadline } from '../base/sections.ts';
 import type { HomeworkState } from './types.ts';
 import type { SchemeField } from '../evidence/mark-pair.ts';
-import type { KeyedOwn } from '../base/questions.ts';
+import type { InstructorQuestion } from '../base/questions.ts';
 import type { StudentRecord } from '../people/records/records.ts';
 import { homeworkColumnId } from '../base/columns.ts';
 
@@ -320,7 +320,7 @@ export function assignmentScheme({ assignments }: HomeworkState, assignment: num
 }
 
 /** The instructor's own questions in an assignment. */
-export function ownQuestionsOf({ assignments }: HomeworkState, number: number): readonly KeyedOwn[] {
+export function ownQuestionsOf({ assignments }: HomeworkState, number: number): readonly InstructorQuestion[] {
   const assignment = assignments[number - 1];
   return assignment !== undefined && 'task' in assignment ? (assignment.questions ?? []) : [];
 }

@@ -27,7 +27,7 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
     unscored: new Map(),
     worksheets: new Map(),
     earlierWork: new Map(),
-    people: 0,
+    personCount: 0,
   },
   internalCommands: {
     attempt(state, command) {
@@ -95,7 +95,7 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
         attemptRooms: withEntry(state.attemptRooms, assignment, withEntry(byPerson, person, [...rooms, room])),
         unscored: withEntry(state.unscored, room, assignment),
         earlierWork: evolveEarlierWork(state, event),
-        people: Math.max(state.people, Number(person.slice(1))),
+        personCount: Math.max(state.personCount, Number(person.slice(1))),
       };
     },
     scored: (state, { room, result }) => ({
@@ -136,9 +136,9 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
         attempts: without(state.attempts, rooms),
         members: without(state.members, rooms),
         // A game of an earlier release stays listed, because it decides the rule by which everyone else is graded.
-        played: state.played.flatMap((game) => {
+        games: state.games.flatMap((game) => {
           if (!rooms.includes(game.room)) return game;
-          return state.marking.games.has(game.session) ? [] : { ...game, gone: true };
+          return state.gradebook.games.has(game.session) ? [] : { ...game, gone: true };
         }),
       };
     },
@@ -154,8 +154,8 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
       return { worksheets, attempts };
     },
     /** A game that is deleted by hand takes its attempt and result with it. */
-    erased({ played, attempts, members }, { session, due }) {
-      const room = played.find((game) => game.session === session)?.room;
+    erased({ games, attempts, members }, { session, due }) {
+      const room = games.find((game) => game.session === session)?.room;
       if (due || room === undefined || attempts.get(room)?.session !== session) return {};
       return { attempts: withoutEntry(attempts, room), members: withoutEntry(members, room) };
     },
@@ -166,16 +166,16 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
         worksheets: mapped(state.worksheets, (all) => without(all, who)),
         attempts: without(state.attempts, rooms),
         members: without(state.members, rooms),
-        played: state.played.filter(({ room }) => !rooms.includes(room)),
+        games: state.games.filter(({ room }) => !rooms.includes(room)),
       };
     },
   },
 };
 
-function withSheet({ worksheets, people }: HomeworkState, sheet: Worksheet): Partial<HomeworkState> {
+function withSheet({ worksheets, personCount }: HomeworkState, sheet: Worksheet): Partial<HomeworkState> {
   const { assignment, person } = sheet;
   return {
     worksheets: withEntry(worksheets, assignment, withEntry(worksheets.get(assignment), person, sheet)),
-    people: Math.max(people, Number(person.slice(1))),
+    personCount: Math.max(personCount, Number(person.slice(1))),
   };
 }

@@ -47,15 +47,15 @@ export const deadlinesPart: HomeworkPart<DeadlinesDeclaration> = {
           ...(deadlines && { deadlines: deadlines.map((one) => ({ ...one, until: later(one.until) })) }),
           lapsed: [...lapsed, ...event.lapsed],
         }),
-        marking: withChangeCounted(state.marking),
+        gradebook: withChangeCounted(state.gradebook),
       };
     },
   },
   follows: {
-    'clock-jumped'({ assignments, marking }, { gaps }) {
+    'clock-jumped'({ assignments, gradebook }, { gaps }) {
       const next = assignments.map((one) => (one.gone ? one : gaps.reduce(afterGap, one)));
       const hasMoved = next.some((one, i) => one !== assignments[i]);
-      return hasMoved ? { assignments: next, marking: withChangeCounted(marking) } : {};
+      return hasMoved ? { assignments: next, gradebook: withChangeCounted(gradebook) } : {};
     },
     'section-renamed': ({ assignments }, event) => ({
       assignments: assignments.map((one) => {

@@ -8,7 +8,7 @@ import type { SchemeField } from '../evidence/mark-pair.ts';
 import type { MovedDeadline } from '../base/clock-gaps.ts';
 import type { MeetingKey } from '../meetings/meeting.ts';
 import type { Person, RecordId } from '../base/people.ts';
-import type { KeyedOwn, OwnQuestion, QuizCommand } from '../base/questions.ts';
+import type { InstructorQuestion, OwnQuestion, QuizCommand } from '../base/questions.ts';
 import type { Section, SectionDeadline } from '../base/sections.ts';
 import type { SolveCommand } from '../meetings/puzzles/puzzle-attempts.ts';
 import type { GeneratorField } from '../../learning/questions/question.ts';
@@ -104,7 +104,7 @@ export type Homework =
   | {
       readonly task: Task;
       /** The questions of an `own` task, with their keys. They are kept out of `task`, because that is sent in views. */
-      readonly questions?: readonly KeyedOwn[];
+      readonly questions?: readonly InstructorQuestion[];
       /** Everybody's questions follow one blueprint. Earlier releases chose and weighed them for each student. */
       readonly uniform?: true;
     };

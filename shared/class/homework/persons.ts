@@ -2,7 +2,7 @@
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { Person } from '../base/people.ts';
 import { hasBegun, hasFinished, isRestarted, startsAt, assignmentIn } from './assignments.ts';
-import { isConfirmed, type Device, type Enrolled } from '../people/devices/devices.ts';
+import { isConfirmed, type Device, type DeviceLookup } from '../people/devices/devices.ts';
 import type { NameOf, StudentRecord } from '../people/records/records.ts';
 import { requiredStreakOf } from './homework.ts';
 import { NO_WORK, workIn } from '../evidence/evidence.ts';
@@ -11,19 +11,19 @@ import { worksheetScore } from './worksheet-score.ts';
 import { countedTry } from '../evidence/counted-try.ts';
 import type { HomeworkState } from './types.ts';
 
-export interface Doing extends Enrolled<HomeworkState> {
+export interface PersonLookup extends DeviceLookup<HomeworkState> {
   readonly protocols: Outlined;
   readonly nameOf: NameOf;
   readonly assignment: number;
 }
 
 /** Whether this is a homework pseudonym that still has a name. A person whose name was deleted starts over. */
-const isPerson = ({ nameOf }: Doing, who: string): boolean => who.startsWith('p') && nameOf(who) !== null;
+const isPerson = ({ nameOf }: PersonLookup, who: string): boolean => who.startsWith('p') && nameOf(who) !== null;
 
 /** The pseudonym under which the work in this record goes on, if it has begun. */
-export function personToContinue(doing: Doing, record: StudentRecord): Person | undefined {
-  const { protocols, state, assignment } = doing;
-  const begun = record.pseudonyms.filter((who) => isPerson(doing, who) && hasBegun(state, assignment, who));
+export function personToContinue(lookup: PersonLookup, record: StudentRecord): Person | undefined {
+  const { protocols, state, assignment } = lookup;
+  const begun = record.pseudonyms.filter((who) => isPerson(lookup, who) && hasBegun(state, assignment, who));
   return leadingPerson(protocols, state, assignment, record, begun);
 }
 
@@ -31,24 +31,24 @@ export function personToContinue(doing: Doing, record: StudentRecord): Person | 
  * Earlier releases kept homework's token only in its tab, so the student who began it may have no device. The first device under
  * their name that opens it may finish it.
  */
-export function orphanedWork(doing: Doing, record: StudentRecord, token: string): Person | undefined {
-  const { state, assignment } = doing;
-  const person = personToContinue(doing, record);
+export function orphanedWork(lookup: PersonLookup, record: StudentRecord, token: string): Person | undefined {
+  const { state, assignment } = lookup;
+  const person = personToContinue(lookup, record);
   const devices = startsAt(state, assignment, person ?? '').map(({ device }) => device);
   if (devices.includes(token)) return person;
   // Where every attempt has been deleted, nothing is left to finish.
   const isOrphaned = devices.length > 0 && devices.every((device) => device === undefined);
-  return isOrphaned && !isConfirmed(doing, record) && !hasFinished(state, assignment, record) ? person : undefined;
+  return isOrphaned && !isConfirmed(lookup, record) && !hasFinished(state, assignment, record) ? person : undefined;
 }
 
 /** Undefined if the device needs a new pseudonym. */
-export function personFor(doing: Doing, { held, record, part, token }: Device): Person | undefined {
-  const isFree = (who: string): boolean => isPerson(doing, who) && !isRestarted(doing.state, doing.assignment, who);
+export function personFor(lookup: PersonLookup, { held, record, part, token }: Device): Person | undefined {
+  const isFree = (who: string): boolean => isPerson(lookup, who) && !isRestarted(lookup.state, lookup.assignment, who);
   const own = part.pseudonyms.filter((who) => held.pseudonyms.includes(who));
-  return personToContinue(doing, held) ?? orphanedWork(doing, record, token) ?? own.find(isFree);
+  return personToContinue(lookup, held) ?? orphanedWork(lookup, record, token) ?? own.find(isFree);
 }
 
-export const nextPerson = ({ people }: HomeworkState): Person => `p${people + 1}`;
+export const nextPerson = ({ personCount }: HomeworkState): Person => `p${personCount + 1}`;
 
 /** Whether the pseudonym has answered anything in homework that has one try. */
 export function hasHomeworkTry(state: HomeworkState, assignment: number, who: Person): boolean {

@@ -67,7 +67,7 @@ export interface AssignmentsDeclaration {
     /** The highest id that a draft has had. */
     readonly lastDraft?: number;
     /** When a copied class is to hold its first meeting, in milliseconds since 1970. Its drafts' deadlines assume that. */
-    readonly start?: number;
+    readonly termStart?: number;
   };
   commands:
     | { readonly type: 'save-draft'; readonly homework: HomeworkDraft; readonly replaces?: number }
@@ -139,7 +139,7 @@ export interface AttemptsDeclaration {
     /** By assignment, the people whose work dates from release 0.3.0 or before, and counts as it did then. */
     readonly earlierWork: ReadonlyMap<number, ReadonlyMap<Person, true>>;
     /** The number of people who ever began an attempt or a worksheet. It determines the next pseudonym. */
-    readonly people: number;
+    readonly personCount: number;
   };
   internalCommands:
     | (AttemptStart & {

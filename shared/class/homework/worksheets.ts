@@ -172,7 +172,7 @@ function quizOf(
     scope: { assignment },
     who: person,
     student,
-    sitting: state.meeting,
+    sitting: state.sitting,
     ...assignmentScheme(state, assignment),
     concepts,
     ...generatorField(generator),

@@ -61,10 +61,10 @@ export function countableActivities(protocols: Outlined, state: MarksState, now:
     if (activity === 'game') return gamesCountingStatus(state);
     return activity === current?.activity ? current : countingStatusOf(state, { activity, since: null }, now);
   };
-  const left = [...(state.closed?.keys() ?? [])].map(countedAs);
+  const left = [...(state.closedActivities?.keys() ?? [])].map(countedAs);
   return [...new Set<Activity>([...left, 'game', ...(current ? [current.activity] : [])])].flatMap((activity) => {
     const counting = statusOf(activity);
-    const detail = describe(protocols, state, { sitting: state.meeting, activity, work: NO_WORK });
+    const detail = describe(protocols, state, { sitting: state.sitting, activity, work: NO_WORK });
     return counting ? { ...counting, ...detail } : [];
   });
 }
@@ -83,7 +83,7 @@ export function excuseFor(
   if (activities[activity] !== false) return null;
   const excused = { ...workIn(state.portfolio, { meeting }).get(who)?.excused, [activity]: on };
   const mark = participationOf({ ...NO_WORK, activities, excused });
-  return { type: 'excused', ...excuse, ...(meeting < state.meeting && { mark }) };
+  return { type: 'excused', ...excuse, ...(meeting < state.sitting && { mark }) };
 }
 
 /** Empty for a student who was absent. */
@@ -105,13 +105,13 @@ export function markedActivities(state: MarksState, meeting: number, who: string
 }
 
 /** Each room has its own games, so an absent student has missed as much as the busiest classmate was offered. */
-function missedByAbsent({ portfolio, term, plan }: MarksState, meeting: number): readonly Entry[] {
+function missedByAbsent({ portfolio, term, agenda }: MarksState, meeting: number): readonly Entry[] {
   const everyone = [...workIn(portfolio, { meeting }).values()];
   const counted = term.counted?.[meeting];
   // An activity that doesn't count is still listed for those who took part.
   const counts = ([activity]: Entry): boolean => !counted || counted[isGame(activity) ? 'game' : activity] === true;
   const [most = []] = everyone.map((work) => entriesOf(work).filter(counts)).sort((a, b) => b.length - a.length);
-  const isOpen = meeting > term.ended.length && currentTraits(plan).ticket === 'open';
+  const isOpen = meeting > term.ended.length && currentTraits(agenda).ticket === 'open';
   return most.flatMap(([activity]) => (isOpen && activity === 'ticket' ? [] : [[activity, false] as const]));
 }
 
@@ -126,7 +126,7 @@ function missedView({ misses, excused }: Work, id: Activity): Missed {
 
 const describe: ActivityRules['describe'] = (protocols, state, of) => {
   const [kind, session] = of.activity.split(' ');
-  if (kind === 'game') return { kind, at: state.played.find((game) => game.session === session)?.at ?? null };
+  if (kind === 'game') return { kind, at: state.games.find((game) => game.session === session)?.at ?? null };
   const rules = ACTIVITY_RULES.find((one) => one.kind === kind);
   if (rules === undefined) throw new RangeError(`no kind of step has the activity "${of.activity}"`);
   return rules.describe(protocols, state, of);

@@ -58,9 +58,7 @@ export function attendanceAt(
       present: visits.some(
         ({ sitting, who, work }) =>
           work !== undefined ||
-          (sitting === state.meeting
-            ? state.students.has(who)
-            : state.term.ended[sitting - 1]?.unmarked?.includes(who)),
+          (sitting === state.sitting ? state.present.has(who) : state.term.ended[sitting - 1]?.unmarked?.includes(who)),
       ),
       tookPart: visits.some(({ work }) => Object.values(work?.activities ?? {}).includes(true)),
       puzzles,

@@ -27,14 +27,14 @@ export interface BattlesResult {
  * Null unless the class is at a step of battles, or at the first discussion after one, by which it `isOver`. A class that
  * only plays has its last battles in the wrap-up too.
  */
-export function battlesStep({ plan }: MarksState): { at: number; activity: Activity; isOver: boolean } | null {
-  const traits = plan.steps.slice(0, plan.at + 1).map(traitsOf);
-  const isEnding = traits.at(-1)?.isWrapUp === true && isOnlyPlay(plan.steps);
+export function battlesStep({ agenda }: MarksState): { at: number; activity: Activity; isOver: boolean } | null {
+  const traits = agenda.steps.slice(0, agenda.at + 1).map(traitsOf);
+  const isEnding = traits.at(-1)?.isWrapUp === true && isOnlyPlay(agenda.steps);
   const isOver = isEnding || traits.at(-1)?.votes === 'shortlist';
   const isSubject = ({ games, hasPuzzle, votes }: StepTraits): boolean =>
     games !== null || hasPuzzle || (votes === 'shortlist' && !isEnding);
-  const at = isOver ? traits.slice(0, -1).findLastIndex(isSubject) : plan.at;
-  const activity = traits[at]?.games === 'battles' ? playActivity(plan, at) : null;
+  const at = isOver ? traits.slice(0, -1).findLastIndex(isSubject) : agenda.at;
+  const activity = traits[at]?.games === 'battles' ? playActivity(agenda, at) : null;
   return activity === null ? null : { at, activity, isOver };
 }
 
@@ -42,25 +42,25 @@ export function battlesStep({ plan }: MarksState): { at: number; activity: Activ
 export function classScoreOf(state: MarksState): BattleScore | null {
   const step = battlesStep(state);
   if (step === null) return null;
-  return state.scores?.get(step.activity) ?? ('sets' in (state.plan.steps[step.at] ?? {}) ? scoreOf([]) : null);
+  return state.scores?.get(step.activity) ?? ('sets' in (state.agenda.steps[step.at] ?? {}) ? scoreOf([]) : null);
 }
 
 const NEEDS = memo<Omit<BattlesResult, 'score'>>();
 
 export function battlesResult(protocols: Outlined, state: MarksState, register: Register): BattlesResult | null {
-  const { meeting, portfolio } = state;
+  const { sitting, portfolio } = state;
   const step = battlesStep(state);
   if (step === null) return null;
   const score = classScoreOf(state);
   if (!step.isOver) return { score, needWork: [], missed: [] };
   const viewed = currentWeek(protocols, state);
-  const inputs = [workIn(portfolio, { meeting }), register, state.students.size, pastOf(viewed)] as const;
+  const inputs = [workIn(portfolio, { meeting: sitting }), register, state.present.size, pastOf(viewed)] as const;
   return { score, ...NEEDS(inputs, () => sharedNeeds(viewed, register)) };
 }
 
 function sharedNeeds(viewed: WeekInView, register: Register): Omit<BattlesResult, 'score'> {
   const { protocols, state } = viewed;
-  const present = recordsIn(register).filter(({ pseudonyms }) => pseudonyms.some((who) => state.students.has(who)));
+  const present = recordsIn(register).filter(({ pseudonyms }) => pseudonyms.some((who) => state.present.has(who)));
   const standings = present.map((record) => [record.id, standingsOfStudent(viewed, record)] as const);
   const needs = classNeeds(protocols, Object.fromEntries(standings));
   const commonest = (count: (need: ClassNeed) => number): SharedNeeds =>

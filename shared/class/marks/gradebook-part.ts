@@ -11,29 +11,29 @@ import { uploadColumnId } from '../base/columns.ts';
 
 export const gradebookPart: MarksPart<GradebookDeclaration> = {
   commands: {
-    'grade-by': ({ marking }, { mark }) => (marking.gradeBy === mark ? done() : done({ type: 'graded-by', mark })),
+    'grade-by': ({ gradebook }, { mark }) => (gradebook.gradeBy === mark ? done() : done({ type: 'graded-by', mark })),
   },
   internalCommands: {
-    mark: ({ marking }, { session, found }) =>
-      marking.games.get(session)?.marked === false ? done(...found, { type: 'marked', session }) : done(),
+    mark: ({ gradebook }, { session, found }) =>
+      gradebook.games.get(session)?.marked === false ? done(...found, { type: 'marked', session }) : done(),
     'add-upload': decideUpload,
     'set-upload': decideUpload,
     excused(state, command) {
       if (state.deleted.has(command.who)) return refuse('unknown-student');
-      return command.meeting < state.meeting && !command.mark ? refuse('changed-meanwhile') : done(command);
+      return command.meeting < state.sitting && !command.mark ? refuse('changed-meanwhile') : done(command);
     },
     'legacy-graded': logAsEvent,
   },
   events: {
-    'graded-by': ({ marking }, { mark }) => ({ marking: { ...marking, gradeBy: mark } }),
-    'upload-set': ({ marking }, { upload }) => ({
-      marking: withChangeCounted({ ...marking, uploads: withItem(marking.uploads ?? [], upload) }),
+    'graded-by': ({ gradebook }, { mark }) => ({ gradebook: { ...gradebook, gradeBy: mark } }),
+    'upload-set': ({ gradebook }, { upload }) => ({
+      gradebook: withChangeCounted({ ...gradebook, uploads: withItem(gradebook.uploads ?? [], upload) }),
     }),
-    marked({ marking }, { session }) {
-      const game = marking.games.get(session);
-      return { marking: game ? withGame(marking, session, game.scope, true) : marking };
+    marked({ gradebook }, { session }) {
+      const game = gradebook.games.get(session);
+      return { gradebook: game ? withGame(gradebook, session, game.scope, true) : gradebook };
     },
-    excused({ portfolio, marking, term }, { meeting, who, activity, on, mark }) {
+    excused({ portfolio, gradebook, term }, { meeting, who, activity, on, mark }) {
       const everyone = workIn(portfolio, { meeting });
       const work = everyone.get(who) ?? NO_WORK;
       const excused = withEntry(everyone, who, { ...work, excused: { ...work.excused, [activity]: on } });
@@ -47,7 +47,7 @@ export const gradebookPart: MarksPart<GradebookDeclaration> = {
       return {
         portfolio: withEntry(portfolio, scopeKey({ meeting }), excused),
         term: { ...term, ended },
-        marking: withChangeCounted(marking),
+        gradebook: withChangeCounted(gradebook),
       };
     },
     'legacy-graded': ({ term }, { grades }) => ({ term: { ...term, legacyGrades: term.legacyGrades ?? grades } }),
@@ -56,10 +56,10 @@ export const gradebookPart: MarksPart<GradebookDeclaration> = {
 
 /** Titles must differ, because they name the columns in Moodle and Canvas. */
 export function decideUpload(
-  { marking }: MarksState,
+  { gradebook }: MarksState,
   command: OfType<MarksInternalCommand, 'add-upload' | 'set-upload'>,
 ): MarksDecision {
-  const uploads = uploadsIn(marking);
+  const uploads = uploadsIn(gradebook);
   const set = (upload: UploadHeading): MarksDecision =>
     uploads.some(({ id, title }) => id !== upload.id && sameName(title, upload.title))
       ? refuse('column-exists')
@@ -68,7 +68,7 @@ export function decideUpload(
     const known = uploads.find(({ id }) => id === command.column);
     return known === undefined ? refuse('unknown-column') : set({ ...known, ...command.changes });
   }
-  const number = (marking.uploads?.length ?? 0) + 1;
+  const number = (gradebook.uploads?.length ?? 0) + 1;
   if (number > MAX_UPLOADS) return refuse('too-many-columns');
   const { title, outOf } = command;
   return set({

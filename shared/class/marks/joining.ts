@@ -7,9 +7,9 @@ import { deadlineFor } from '../homework/assignments.ts';
 import { isGuest, sittingOf, sittingsOf } from '../meetings/sittings.ts';
 import type { MarksState } from './types.ts';
 
-export function joinedNow({ meeting, plan, assignments, marking }: MarksState, at: number): Joined {
-  const sittings = currentTraits(plan).isWrapUp ? meeting : meeting - 1;
-  const uploads = marking.uploads?.length ?? 0;
+export function joinedNow({ sitting, agenda, assignments, gradebook }: MarksState, at: number): Joined {
+  const sittings = currentTraits(agenda).isWrapUp ? sitting : sitting - 1;
+  const uploads = gradebook.uploads?.length ?? 0;
   const closed = assignments.flatMap(({ open, gone, reopened = 0 }, i) =>
     open || gone ? [] : [[i + 1, reopened] as const],
   );

@@ -23,9 +23,9 @@ export function heldSittings(protocols: Outlined, state: MarksState): readonly H
 }
 
 function findHeld(protocols: Outlined, state: MarksState): readonly HeldSitting[] {
-  const isAtEnd = currentTraits(state.plan).isWrapUp;
+  const isAtEnd = currentTraits(state.agenda).isWrapUp;
   return sittingResultsOf(protocols, state).flatMap((one, i) => {
-    const isOver = i + 1 < state.meeting || one.ticket === 'closed' || isAtEnd;
+    const isOver = i + 1 < state.sitting || one.ticket === 'closed' || isAtEnd;
     const counted = state.term.counted?.[i + 1];
     const isRequired = counted === undefined || Object.values(counted).includes(true);
     return Object.keys(one.marks).length === 0

@@ -1,19 +1,19 @@
 /** A student's own row of the gradebook, as one of their devices may see it. */
 import { hasBegun, cameAfter } from '../homework/assignments.ts';
 import { sittingsAttended } from '../meetings/sittings.ts';
-import { isOverridden, shownIdOf, type Device, type Enrolled } from '../people/devices/devices.ts';
+import { isOverridden, shownIdOf, type Device, type DeviceLookup } from '../people/devices/devices.ts';
 import { rosterOf } from '../people/records/records.ts';
 import type { Gradebook, GradebookColumn, GradebookRow } from './gradebook.ts';
 import type { MarksState } from './types.ts';
 
 /** `book` has only the row of `device.own`. The device may have given nothing but a name, so it gets no details from the roster. */
 export function ownTermOf(
-  enrolled: Enrolled<MarksState>,
+  lookup: DeviceLookup<MarksState>,
   book: Gradebook,
   device: Device,
   name: string | null,
 ): Gradebook {
-  const { state } = enrolled;
+  const { state } = lookup;
   const { own, hasProof } = device;
   const [row] = book.rows;
   if (row === undefined) return book;
@@ -28,7 +28,7 @@ export function ownTermOf(
     const marks = row.marks[i] ?? null;
     const isMissing = marks === null && !row.pending?.includes(column.id);
     const isWithheld = isMissing
-      ? !mayShowMissing(enrolled, device, column)
+      ? !mayShowMissing(lookup, device, column)
       : marks !== null && isOverridden(device, column.id);
     return isShown(column) ? [{ column, isWithheld, marks: isWithheld ? null : marks }] : [];
   });
@@ -57,7 +57,11 @@ export function ownTermOf(
  * replaced the 0. With a roster, all that began before the device came is withheld, or a 0 or an override would show that a
  * name is listed.
  */
-function mayShowMissing({ state, register }: Enrolled<MarksState>, device: Device, column: GradebookColumn): boolean {
+function mayShowMissing(
+  { state, register }: DeviceLookup<MarksState>,
+  device: Device,
+  column: GradebookColumn,
+): boolean {
   const { own, record, hasProof } = device;
   if (hasProof) return true;
   if (own.isUnknown || own.pseudonyms.length < record.pseudonyms.length || isOverridden(device, column.id))

@@ -10,19 +10,21 @@ export const sheetsPart: MarksPart<ProgressSheetsDeclaration> = {
   state: {},
   events: {
     collecting: () => ({}),
-    'handed-in'({ sheets = NO_SHEETS }, { key, student, sheet }) {
-      const byKey = new Map(sheets.byKey);
+    'handed-in'({ progressSheets = NO_SHEETS }, { key, student, sheet }) {
+      const byKey = new Map(progressSheets.byKey);
       if (sheet === null) byKey.delete(key);
       else byKey.set(key, { sheet, student });
-      return { sheets: { byKey, changes: sheets.changes + 1 } };
+      return { progressSheets: { byKey, changes: progressSheets.changes + 1 } };
     },
-    'sheets-dropped': ({ sheets = NO_SHEETS }) => ({ sheets: { byKey: new Map(), changes: sheets.changes + 1 } }),
+    'sheets-dropped': ({ progressSheets = NO_SHEETS }) => ({
+      progressSheets: { byKey: new Map(), changes: progressSheets.changes + 1 },
+    }),
   },
   follows: {
-    deleted({ sheets }, { who }) {
-      if (sheets === undefined) return {};
-      const kept = [...sheets.byKey].filter(([, { student }]) => !who.includes(student ?? ''));
-      return { sheets: { ...sheets, byKey: new Map(kept) } };
+    deleted({ progressSheets }, { who }) {
+      if (progressSheets === undefined) return {};
+      const kept = [...progressSheets.byKey].filter(([, { student }]) => !who.includes(student ?? ''));
+      return { progressSheets: { ...progressSheets, byKey: new Map(kept) } };
     },
   },
 };
@@ -32,8 +34,8 @@ export interface SheetsSummary {
   readonly changes: number;
 }
 
-export function sheetsSummary({ sheets = NO_SHEETS }: MarksState): SheetsSummary {
-  return { count: sheets.byKey.size, changes: sheets.changes };
+export function sheetsSummary({ progressSheets = NO_SHEETS }: MarksState): SheetsSummary {
+  return { count: progressSheets.byKey.size, changes: progressSheets.changes };
 }
 
 export interface SheetView {
@@ -45,7 +47,7 @@ export interface SheetView {
 
 /** Sorted by key, because the order of arrival could reveal whose sheet is whose. */
 export function sheetViews(
-  { sheets: { byKey } = NO_SHEETS }: MarksState,
+  { progressSheets: { byKey } = NO_SHEETS }: MarksState,
   nameOf: (student: string) => string | null,
 ): readonly SheetView[] {
   return [...byKey]

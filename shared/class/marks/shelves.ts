@@ -34,9 +34,9 @@ export interface ArchiveShelf {
 
 export const EMPTY_SHELF: ArchiveShelf = { work: new Map(), quizzes: new Map() };
 
-export function scopesOf({ meeting, assignments }: Pick<MarksState, 'meeting' | 'assignments'>): readonly Scope[] {
+export function scopesOf({ sitting, assignments }: Pick<MarksState, 'sitting' | 'assignments'>): readonly Scope[] {
   return [
-    ...Array.from({ length: meeting }, (_, i) => ({ meeting: i + 1 })),
+    ...Array.from({ length: sitting }, (_, i) => ({ meeting: i + 1 })),
     ...assignments.map((_, i) => ({ assignment: i + 1 })),
   ];
 }
@@ -57,7 +57,7 @@ export function workToArchive(protocols: Outlined, state: MarksState, scope: Sco
 
 /** Whether a sitting is too recent to shelve. Once false, it must stay false, because a lost shelf is rebuilt by this rule. */
 function isRecent(state: MarksState, sitting: number): boolean {
-  return sitting === state.meeting || sittingOf(state, sitting).meeting >= lastMeeting(state) - 1;
+  return sitting === state.sitting || sittingOf(state, sitting).meeting >= lastMeeting(state) - 1;
 }
 
 /** Adds newly settled work to a shelf. Adding the same work again changes nothing. */

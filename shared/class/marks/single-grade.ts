@@ -14,14 +14,14 @@ export interface GradedGame {
   readonly activity: readonly StudentActivity[];
 }
 
-export function classGrade(student: Student | null, games: readonly GradedGame[], asks: readonly PollView[]): Grade {
+export function classGrade(student: Student | null, games: readonly GradedGame[], polls: readonly PollView[]): Grade {
   const own = games.flatMap(({ round, activity }) =>
     activity.filter((one) => one.student === student).map((one) => ({ round, ...one })),
   );
   const rounds = new Set(own.map(({ round }) => round)).size;
   const acted = new Set(own.filter((one) => one.acted).map(({ round }) => round)).size;
   const broken = sum(own.map((one) => one.broken));
-  const answers = countPollAnswers(student, asks);
+  const answers = countPollAnswers(student, polls);
   const standing = student === null ? 'absent' : rounds === 0 ? 'unseated' : acted === 0 ? 'idle' : 'active';
   // If nothing was asked, the other parts are scaled up to total 100.
   const scale = answers.all === 0 ? 100 / (GRADE_WEIGHTS.part + GRADE_WEIGHTS.rules) : 1;
@@ -50,8 +50,11 @@ function isCounted({ on, guesses }: Pick<PollView, 'on' | 'guesses'>): boolean {
 /** Only asked questions count. Everybody gets at least the same two questions, and not answering counts as both wrong. */
 const AT_LEAST = 2;
 
-export function countPollAnswers(student: Student | null, asks: readonly PollView[]): Pick<GradePart, 'count' | 'all'> {
-  const parts = asks.filter(isCounted).flatMap(({ asked, guesses }) => {
+export function countPollAnswers(
+  student: Student | null,
+  polls: readonly PollView[],
+): Pick<GradePart, 'count' | 'all'> {
+  const parts = polls.filter(isCounted).flatMap(({ asked, guesses }) => {
     if (!asked.some((one) => one.student === student)) return [];
     const grades = guesses.find((one) => one.student === student)?.grades;
     if (grades === undefined) return [{ count: 0, all: AT_LEAST }];

@@ -78,7 +78,7 @@ export function gradebookOf(
   const columns = [
     ...meetingColumns(state, sittings, register, earlier.firstMeeting),
     ...homeworkColumns(protocols, state, register, earlier, now, own?.id),
-    ...uploadsIn(state.marking).map((upload) => uploadedColumn(state, upload)),
+    ...uploadsIn(state.gradebook).map((upload) => uploadedColumn(state, upload)),
   ]
     .map((column) => (own ? column : heldUntilDue(state, register, now, column)))
     .map((column) => (isHidden(column) ? sealed(column) : column))
@@ -119,11 +119,11 @@ export function gradebookOf(
   return {
     columns: columns.map((column) => ({
       ...column.heading,
-      ...(state.marking.leftOut.includes(column.heading.id) && { leftOut: true }),
+      ...(state.gradebook.leftOut.includes(column.heading.id) && { leftOut: true }),
       ...(isUnmarked(column) && { unmarked: true }),
     })),
     rows,
-    gradeBy: state.marking.gradeBy,
+    gradeBy: state.gradebook.gradeBy,
     staleIn: deadlines.length === 0 ? null : Math.min(...deadlines) - now,
   };
 }
@@ -241,7 +241,7 @@ function meetingColumns(
   const columns = [...byMeeting]
     .sort(([a], [b]) => a - b)
     .map(([meeting, sittings]) => {
-      const topic = state.labels?.get(meeting)?.topic ?? null;
+      const topic = state.topics?.get(meeting)?.topic ?? null;
       const heading: MeetingColumn = {
         kind: 'meeting',
         id: `meeting_${meeting}`,
@@ -343,8 +343,8 @@ function homeworkMarks(
   };
 }
 
-function uploadedColumn({ marking }: MarksState, upload: UploadHeading): Column {
-  const earlier = marking.uploads?.indexOf(upload) ?? 0;
+function uploadedColumn({ gradebook }: MarksState, upload: UploadHeading): Column {
+  const earlier = gradebook.uploads?.indexOf(upload) ?? 0;
   return {
     heading: { ...upload, kind: 'upload', uploaded: true },
     marksOf: ({ uploaded: { [upload.id]: mark } }) => (mark === undefined ? null : both(mark)),

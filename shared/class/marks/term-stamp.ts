@@ -38,23 +38,23 @@ export function termStamp(
 }
 
 function classStamp(state: MarksState, register: Register): string {
-  const { marking, meeting, term } = state;
+  const { gradebook, sitting, term } = state;
   const records = recordsIn(register);
-  const { ticket, isWrapUp } = currentTraits(state.plan);
+  const { ticket, isWrapUp } = currentTraits(state.agenda);
   return digestOf({
     // No view has this secret, so nobody can work out a mark from a stamp by trying them all.
-    salt: state.link,
-    rules: [marking.gradeBy, marking.leftOut, state.linksOnly, sectionsIn(state, register)],
+    salt: state.ownerTokenHash,
+    rules: [gradebook.gradeBy, gradebook.leftOut, state.linksOnly, sectionsIn(state, register)],
     meetings: [
       state.sittings,
-      [...(state.labels ?? [])],
+      [...(state.topics ?? [])],
       term.counted,
       term.ticketSizes,
       sealedMeetings(state, register),
     ],
-    current: [meeting, term.began, ticket, isWrapUp, workIn(state.portfolio, { meeting }).size > 0],
+    current: [sitting, term.began, ticket, isWrapUp, workIn(state.portfolio, { meeting: sitting }).size > 0],
     homework: state.assignments.map((assignment, i) => homeworkInputs(state, records, assignment, i + 1)),
-    uploads: uploadsIn(marking).map((upload) => [upload, hasEnteredMark(records, upload.id)]),
+    uploads: uploadsIn(gradebook).map((upload) => [upload, hasEnteredMark(records, upload.id)]),
   });
 }
 

@@ -95,7 +95,7 @@ export interface Sheets {
 }
 
 export interface ProgressSheetsDeclaration {
-  state: { readonly sheets?: Sheets };
+  state: { readonly progressSheets?: Sheets };
   events:
     | { readonly type: 'collecting'; readonly on: boolean }
     /** Replaces the student's previous sheet. Null withdraws it. */

@@ -67,7 +67,7 @@ export interface AgendaFault {
 }
 
 export type AgendaReadResult =
-  | { readonly ok: true; readonly plan: AgendaFile; readonly pictures: Pictures }
+  | { readonly ok: true; readonly agenda: AgendaFile; readonly pictures: Pictures }
   | { readonly ok: false; readonly fault: AgendaFault | FileFault };
 
 export const fault = (code: AgendaFault['code'], number = 0, path: AgendaFault['path'] = []): AgendaFault => ({
@@ -117,7 +117,7 @@ export function parseAgenda(protocols: AgendaProtocols, file: Readonly<Record<st
   if (found !== null) return refuseFile(found);
   const converted = version === 1 ? steps : steps.map((step) => withDefaultMarkup(step, false));
   const shown = picturesFor(converted, pictures);
-  return shown.ok ? { ...shown, plan: { protocol, steps: converted, lessons: lessonsIn(steps, lessons) } } : shown;
+  return shown.ok ? { ...shown, agenda: { protocol, steps: converted, lessons: lessonsIn(steps, lessons) } } : shown;
 }
 
 /** Takes only the pictures that the material shows. One that the file lacks appears as its description. */

@@ -51,7 +51,7 @@ export function readClassFile(protocols: BaseProtocols, bytes: Uint8Array): Read
   if (format !== CLASS_FORMAT) {
     const single = parseAgenda(protocols, read.file);
     if (!single.ok) return single;
-    const { lessons, ...meeting } = single.plan;
+    const { lessons, ...meeting } = single.agenda;
     const material = { lessons, meetings: [{ topic: null, ...meeting }], homework: [] };
     return { ok: true, material, pictures: single.pictures };
   }

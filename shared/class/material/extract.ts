@@ -5,7 +5,7 @@ import type { Assignment, HomeworkDraft } from '../homework/homework.ts';
 import { uploadsIn } from '../evidence/mark-pair.ts';
 import type { Material } from './material.ts';
 import type { MeetingAgenda, MeetingSummary } from '../meetings/meeting.ts';
-import type { KeyedOwn, OwnQuestion } from '../base/questions.ts';
+import type { InstructorQuestion, OwnQuestion } from '../base/questions.ts';
 import { withoutId } from './agenda-file.ts';
 import type { ClassProtocols } from '../base/protocol.ts';
 import { positionIn } from '../meetings/meeting-list.ts';
@@ -18,9 +18,9 @@ export function materialOf(
   state: MarksState,
   meetings: readonly (MeetingSummary & MeetingAgenda)[],
 ): Material {
-  const { name, term, marking, drafts = [] } = state;
-  const start = [...term.ended, term].find(({ began }) => began !== null)?.began ?? state.start;
-  const counting = (column: ColumnId) => (marking.leftOut.includes(column) ? { leftOut: true } : {});
+  const { name, term, gradebook, drafts = [] } = state;
+  const start = [...term.ended, term].find(({ began }) => began !== null)?.began ?? state.termStart;
+  const counting = (column: ColumnId) => (gradebook.leftOut.includes(column) ? { leftOut: true } : {});
   const placed = ({ meeting: key, ...draft }: HomeworkDraft): HomeworkDraft => {
     const meeting = positionIn(meetings, key);
     return meeting === 0 ? draft : { ...draft, meeting };
@@ -45,9 +45,11 @@ export function materialOf(
     ),
     homework: [...assigned, ...drafts.map(({ homework }) => homework)].map(placed),
     weights: {
-      gradeBy: marking.gradeBy,
-      leftOutMeetings: meetings.map((_, i) => i + 1).filter((number) => marking.leftOut.includes(`meeting_${number}`)),
-      columns: uploadsIn(marking).map(({ id, title, weight, missingIsZero, outOf }) => ({
+      gradeBy: gradebook.gradeBy,
+      leftOutMeetings: meetings
+        .map((_, i) => i + 1)
+        .filter((number) => gradebook.leftOut.includes(`meeting_${number}`)),
+      columns: uploadsIn(gradebook).map(({ id, title, weight, missingIsZero, outOf }) => ({
         title,
         weight,
         missingIsZero,
@@ -73,7 +75,7 @@ function asWritten(protocols: ClassProtocols, { lessons }: MarksState, assignmen
 }
 
 /** Converts a question back to the form that instructors write. Its answer is the key as last corrected. */
-function unkeyed({ text, options, key, rich, explanation, concept }: KeyedOwn): OwnQuestion {
+function unkeyed({ text, options, key, rich, explanation, concept }: InstructorQuestion): OwnQuestion {
   return {
     text,
     options: options.map((option) => option.text),

@@ -52,7 +52,7 @@ function* changesFor(
   if (start !== undefined) yield () => done({ type: 'start-set', at: start });
   for (const lesson of material.lessons) yield { type: 'keep-lesson', lesson };
   const replacesFirst = first === true && isUntouched(protocols, state);
-  const idOf = (i: number): string => `added-${state.planEdits ?? 0}-${i}`;
+  const idOf = (i: number): string => `added-${state.agendaEdits ?? 0}-${i}`;
   const keyOf = (i: number): MeetingKey => (i === 0 && replacesFirst ? 1 : idOf(i));
   for (const [i, { topic, protocol, steps: bare }] of meetings.entries()) {
     const steps = withIds(bare) as readonly MeetingStep[];
@@ -72,7 +72,7 @@ function* changesFor(
     // Whoever wrote the material may have shown its keys at once, but this class's instructor hasn't chosen to.
     yield { type: 'save-draft', homework: sealedDraft(meeting === undefined ? homework : { ...homework, meeting }) };
   }
-  if (weights !== undefined) yield* weighing(weights, state.marking.uploads?.length ?? 0);
+  if (weights !== undefined) yield* weighing(weights, state.gradebook.uploads?.length ?? 0);
 }
 
 function* weighing({ gradeBy, leftOutMeetings, columns }: GradingSettings, earlierColumns: number): Generator<Change> {
@@ -89,7 +89,7 @@ function* weighing({ gradeBy, leftOutMeetings, columns }: GradingSettings, earli
 /** Whether the class has only its first meeting, which nobody has begun, named or edited. */
 function isUntouched(protocols: ClassProtocols, state: MarksState): boolean {
   const [only, another] = meetingSummaries(state);
-  if (state.meeting > 1 || another !== undefined || only?.topic !== null || hasSittingBegun(state)) return false;
+  if (state.sitting > 1 || another !== undefined || only?.topic !== null || hasSittingBegun(state)) return false;
   // Earlier releases prepared the same agendas without `sets`.
   const contentOf = (steps: readonly StoredStep[]): string =>
     digestOf(steps.map((step) => ({ ...withoutId(step), sets: undefined })));
@@ -97,5 +97,5 @@ function isUntouched(protocols: ClassProtocols, state: MarksState): boolean {
     FALLBACK_STEPS,
     ...[0, 1].flatMap((earlier) => presetAgendas(meetingProtocol(protocols, state).outline, earlier)),
   ];
-  return prepared.map(contentOf).includes(contentOf(state.plan.steps));
+  return prepared.map(contentOf).includes(contentOf(state.agenda.steps));
 }

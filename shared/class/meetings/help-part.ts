@@ -7,15 +7,15 @@ import type { MeetingsPart, HelpDeclaration } from './types.ts';
 export const helpPart: MeetingsPart<HelpDeclaration> = {
   state: { hands: new Map(), dealtWith: new Map() },
   commands: {
-    'deal-with'({ students, portfolio, meeting }, { student, game }) {
-      if (!students.has(student)) return refuse('unknown-student');
-      const attempts = workIn(portfolio, { meeting }).get(student)?.evidence.length ?? 0;
+    'deal-with'({ present, portfolio, sitting }, { student, game }) {
+      if (!present.has(student)) return refuse('unknown-student');
+      const attempts = workIn(portfolio, { meeting: sitting }).get(student)?.evidence.length ?? 0;
       return done({ type: 'dealt-with', student, attempts, ...(game && { game }) });
     },
   },
   studentCommands: {
-    'raise-hand'({ hands, students }, { on }, { by: student, now }) {
-      if (!students.has(student)) return refuse('not-offered');
+    'raise-hand'({ hands, present }, { on }, { by: student, now }) {
+      if (!present.has(student)) return refuse('not-offered');
       if (hands.has(student) === on) return done();
       return done(on ? { type: 'hand-raised', student, at: now } : { type: 'hand-lowered', student });
     },

@@ -71,21 +71,21 @@ export const meetingListPart: MeetingsPart<MeetingListDeclaration> = {
   events: {
     'class-named': (_, { name }) => ({ name: name ?? undefined }),
     // The gradebook shows a numbered meeting's topic, so pages must fetch it again.
-    'topic-set': ({ upcoming = [], labels, marking }, { meeting, topic }) =>
+    'topic-set': ({ upcoming = [], topics, gradebook }, { meeting, topic }) =>
       typeof meeting === 'string'
         ? { upcoming: upcoming.map((one) => (one.id === meeting ? { ...one, topic } : one)) }
         : {
-            labels: withEntry(labels, meeting, { ...labels?.get(meeting), topic }),
-            marking: withChangeCounted(marking),
+            topics: withEntry(topics, meeting, { ...topics?.get(meeting), topic }),
+            gradebook: withChangeCounted(gradebook),
           },
     'dates-set': (state, { dates }) => ({ schedule: rescheduled(meetingSummaries(state), dates) }),
-    'meeting-prepared': ({ upcoming = [], planEdits = 0 }, { id, topic, protocol, steps }) => ({
-      planEdits: planEdits + 1,
+    'meeting-prepared': ({ upcoming = [], agendaEdits = 0 }, { id, topic, protocol, steps }) => ({
+      agendaEdits: agendaEdits + 1,
       upcoming: withItem(upcoming, { id, topic, protocol, steps }),
     }),
-    'meeting-revised': ({ plans, planEdits = 0 }, { meeting, steps }) => ({
-      planEdits: planEdits + 1,
-      plans: withEntry(plans, meeting, steps),
+    'meeting-revised': ({ pastAgendas, agendaEdits = 0 }, { meeting, steps }) => ({
+      agendaEdits: agendaEdits + 1,
+      pastAgendas: withEntry(pastAgendas, meeting, steps),
     }),
     'meeting-moved'({ upcoming = [] }, event) {
       const moved = upcoming.filter(({ id }) => id === event.meeting);
@@ -107,16 +107,16 @@ export const meetingListPart: MeetingsPart<MeetingListDeclaration> = {
       schedule ? { schedule: schedule.map((dates) => withSectionRenamed(dates, event)) } : {},
     /** The class keeps the meeting's agenda, and a prepared meeting gets its number. */
     'meeting-ended'(state, event) {
-      const { upcoming = [], labels } = state;
-      const plans = withEntry(state.plans, sittingOf(state).meeting, state.plan.steps);
-      const taught = withEntry(state.taught, state.meeting, state.plan.steps);
+      const { upcoming = [], topics } = state;
+      const pastAgendas = withEntry(state.pastAgendas, sittingOf(state).meeting, state.agenda.steps);
+      const taughtAgendas = withEntry(state.taughtAgendas, state.sitting, state.agenda.steps);
       const prepared = upcoming.find(({ id }) => id === event.prepared);
-      if (prepared === undefined) return { plans, taught };
+      if (prepared === undefined) return { pastAgendas, taughtAgendas };
       return {
-        plans,
-        taught,
+        pastAgendas,
+        taughtAgendas,
         upcoming: upcoming.filter((one) => one !== prepared),
-        labels: withEntry(labels, event.next?.meeting ?? event.meeting + 1, { id: prepared.id, topic: prepared.topic }),
+        topics: withEntry(topics, event.next?.meeting ?? event.meeting + 1, { id: prepared.id, topic: prepared.topic }),
       };
     },
   },
@@ -133,10 +133,11 @@ export function reviseMeeting(
   if (found === undefined) return refuse('unknown-meeting');
   if (isStale(command, found.steps)) return refuse('unknown-step');
   const { steps, protocol = found.protocol } = command;
-  const plan = { topic: found.topic, protocol, steps };
-  if (found.number === null) return ifFitting(protocols, plan, { type: 'meeting-prepared', id: String(key), ...plan });
+  const agenda = { topic: found.topic, protocol, steps };
+  if (found.number === null)
+    return ifFitting(protocols, agenda, { type: 'meeting-prepared', id: String(key), ...agenda });
   if (protocol !== found.protocol) return refuse('meeting-begun');
-  return ifFitting(protocols, plan, { type: 'meeting-revised', meeting: found.number, steps });
+  return ifFitting(protocols, agenda, { type: 'meeting-revised', meeting: found.number, steps });
 }
 
 export function isStale(
@@ -156,9 +157,9 @@ function rename(
   return seen === undefined || seen === current ? done(event) : refuse('changed-meanwhile');
 }
 
-function ifFitting(protocols: Outlined, plan: MeetingAgenda, event: MeetingsEvent): MeetingsDecision {
-  const protocol = findProtocol(selectableProtocols(protocols), plan);
-  const fault = protocol === undefined ? 'not-offered' : firstStepRefusal(protocol.outline, plan.steps);
+function ifFitting(protocols: Outlined, agenda: MeetingAgenda, event: MeetingsEvent): MeetingsDecision {
+  const protocol = findProtocol(selectableProtocols(protocols), agenda);
+  const fault = protocol === undefined ? 'not-offered' : firstStepRefusal(protocol.outline, agenda.steps);
   return fault ? refuse(fault) : done(event);
 }
 

@@ -8,16 +8,16 @@ import type { MeetingsState } from './types.ts';
 
 /** All meetings in teaching order. It reads no past agenda, so a snapshot's agendas stay unparsed. */
 export function meetingSummaries(state: MeetingsState): readonly MeetingSummary[] {
-  const { term, settings, labels, upcoming = [], schedule } = state;
+  const { term, settings, topics, upcoming = [], schedule } = state;
   const sittings = sittingsIn(state).map(({ meeting }, i) => ({
     meeting,
     protocol: protocolIdOf(term.ended[i] ?? settings.room),
     began: (term.ended[i] ?? term).began,
   }));
   const numbered = [...grouped(sittings, ({ meeting }) => [meeting])].map(([number, own]) => ({
-    key: labels?.get(number)?.id ?? number,
+    key: topics?.get(number)?.id ?? number,
     number,
-    topic: labels?.get(number)?.topic ?? null,
+    topic: topics?.get(number)?.topic ?? null,
     protocol: protocolIdOf(own.at(-1) ?? {}),
     began: own.find(({ began }) => began !== null)?.began ?? null,
   }));
@@ -33,7 +33,7 @@ export function meetingsIn(state: MeetingsState): readonly ListedMeeting[] {
 
 function stepsOf(state: MeetingsState, { key, number }: MeetingSummary): readonly StoredStep[] | undefined {
   if (number === null) return state.upcoming?.find(({ id }) => id === key)?.steps;
-  return number === sittingOf(state).meeting ? state.plan.steps : state.plans?.get(number);
+  return number === sittingOf(state).meeting ? state.agenda.steps : state.pastAgendas?.get(number);
 }
 
 export function findMeeting<One extends MeetingSummary>(meetings: readonly One[], wanted: MeetingKey): One | undefined {
@@ -55,7 +55,7 @@ export function isFirstMeetingOn(state: MeetingsState, protocol: string, meeting
 
 export function isCurrentMeeting(state: MeetingsState, key: MeetingKey | undefined): boolean {
   const { meeting } = sittingOf(state);
-  return key === undefined || key === meeting || key === state.labels?.get(meeting)?.id;
+  return key === undefined || key === meeting || key === state.topics?.get(meeting)?.id;
 }
 
 /** A date that is written back without its day keeps it, as long as its time is the same. */

@@ -39,31 +39,31 @@ export function meetingMarks(protocols: Outlined, state: MeetingsState, meeting:
   const ungraded = ticketMarks(protocols, work, 0, sittingScheme(state, meeting));
   if (counted.ticket === false) return { ...ungraded, uncounted: 'unticked' };
   // A ticket that is still open may yet count for everyone.
-  const isOpen = meeting === state.meeting && currentTraits(state.plan).ticket === 'open';
+  const isOpen = meeting === state.sitting && currentTraits(state.agenda).ticket === 'open';
   return isOpen ? ungraded : { ...ungraded, uncounted: 'unfinished' };
 }
 
 /** Whether a student's work in the current sitting is all from activities that don't count, and so gives no marks. */
 function isOnlyPractice(state: MeetingsState, { activities, evidence, excused }: Work): boolean {
-  const { meeting, term } = state;
+  const { sitting, term } = state;
   const isPractice = (one: Evidence): boolean => {
     if (one.practice) return true;
-    if (one.source.kind === 'move') return term.counted?.[meeting]?.game === false;
+    if (one.source.kind === 'move') return term.counted?.[sitting]?.game === false;
     // A ticket that was ruled out after closing leaves an unanswered question, which only the first marking scheme counts.
-    return sittingScheme(state, meeting).scheme !== undefined && isUnanswered(one);
+    return sittingScheme(state, sitting).scheme !== undefined && isUnanswered(one);
   };
   const hasWork = evidence.length > 0 || excused !== undefined;
   return Object.keys(activities).length === 0 && hasWork && evidence.every(isPractice);
 }
 
 export function currentMarks(protocols: Outlined, state: MeetingsState): SittingResult['marks'] {
-  const { meeting, term } = state;
+  const { sitting, term } = state;
   return Object.fromEntries(
-    [...workIn(withMissedWork(state), { meeting })]
+    [...workIn(withMissedWork(state), { meeting: sitting })]
       .filter(([, work]) => !isOnlyPractice(state, work))
       .map(([student, work]) => {
-        const { understanding, incomplete, partial, graded } = meetingMarks(protocols, state, meeting, work);
-        const ungraded = term.counted?.[meeting] !== undefined && graded?.size === 0;
+        const { understanding, incomplete, partial, graded } = meetingMarks(protocols, state, sitting, work);
+        const ungraded = term.counted?.[sitting] !== undefined && graded?.size === 0;
         const flags = { ...(incomplete && { incomplete }), ...(partial && { partial }), ...(ungraded && { ungraded }) };
         return [student, { ...participationOf(work), understanding, ...flags }];
       }),
@@ -78,13 +78,13 @@ export function sittingResultsOf(protocols: Outlined, state: MeetingsState): rea
 }
 
 function ticketStatus(
-  { term, plan, meeting }: MeetingsState,
+  { term, agenda, sitting }: MeetingsState,
   number: number,
   { marks }: SittingResult,
 ): Required<SittingResult>['ticket'] {
   const counts = (term.counted?.[number] ?? { ticket: number in term.ticketSizes }).ticket;
   if (counts === false) return 'none';
-  if (number === meeting && currentTraits(plan).ticket === 'open') return 'open';
+  if (number === sitting && currentTraits(agenda).ticket === 'open') return 'open';
   if (counts) return 'closed';
   return Object.values(marks).every(({ ungraded }) => ungraded) ? 'none' : 'optional';
 }

@@ -26,17 +26,17 @@ import { isUnknownSection, NO_SECTIONS } from '../people/sections.ts';
 import { withAbsent } from '../people/students.ts';
 
 export const sittingsPart: MeetingsPart<SittingsDeclaration> = {
-  state: { meeting: 1, term: NO_TERM },
+  state: { sitting: 1, term: NO_TERM },
   commands: {
     'next-meeting'(state, { from, recess }, context) {
       if (from !== sittingOf(state).meeting) return done();
-      const last = state.sittings === undefined ? withoutRounds(state.plan.steps) : state.plan.steps;
+      const last = state.sittings === undefined ? withoutRounds(state.agenda.steps) : state.agenda.steps;
       return done(...endSitting(state, { meeting: from + 1, section: null }, last, context), ...beginRecess(recess));
     },
     'hold-meeting'(state, command, context) {
       const { from, meeting, section = null } = command;
       const current = sittingOf(state);
-      if (from !== state.meeting || (command.unbegun && state.plan.since !== null)) {
+      if (from !== state.sitting || (command.unbegun && state.agenda.since !== null)) {
         const since = command.unbegun ? sittingsIn(state).slice(from - 1) : [current];
         const isHeld = since.some((one) => one.meeting === meeting && one.section === section);
         return isHeld ? done() : refuse('changed-meanwhile');
@@ -45,12 +45,14 @@ export const sittingsPart: MeetingsPart<SittingsDeclaration> = {
       if (meeting > lastMeeting(state) + 1) return refuse('not-offered');
       if (command.section === undefined || meeting !== current.meeting || hasSittingBegun(state))
         return done(
-          ...endSitting(state, { meeting, section }, state.plan.steps, context),
+          ...endSitting(state, { meeting, section }, state.agenda.steps, context),
           ...(command.section === undefined ? [] : confirmWholeClass(section, context)),
           ...beginRecess(command.recess),
         );
       const labelled = labelSitting(state, { type: 'label-sitting', sitting: from, section }, context);
-      return labelled.ok && state.plan.recess ? done(...labelled.events, { type: 'recess-set', on: false }) : labelled;
+      return labelled.ok && state.agenda.recess
+        ? done(...labelled.events, { type: 'recess-set', on: false })
+        : labelled;
     },
     'label-sitting': labelSitting,
   },
@@ -59,7 +61,7 @@ export const sittingsPart: MeetingsPart<SittingsDeclaration> = {
       const sittings = sittingsIn(state).with(-1, { ...sittingOf(state), section });
       return {
         ...(section !== sittingOf(state).section && { sittings }),
-        ...(confirmed && { confirmedSitting: state.meeting }),
+        ...(confirmed && { confirmedSitting: state.sitting }),
       };
     },
     'sitting-corrected': (state, { sitting, section }) => ({
@@ -69,8 +71,8 @@ export const sittingsPart: MeetingsPart<SittingsDeclaration> = {
       const { term, settings } = state;
       const ended = { ...protocolField(settings.room), began: term.began, marks, ...(unmarked && { unmarked }) };
       return {
-        ...withAbsent(state, [...state.students.keys()]),
-        meeting: meeting + 1,
+        ...withAbsent(state, [...state.present.keys()]),
+        sitting: meeting + 1,
         ...(next && { sittings: [...sittingsIn(state), next] }),
         term: { ...term, ended: [...term.ended, ended], began: null },
       };
@@ -103,20 +105,20 @@ function labelSitting(
 ): MeetingsDecision {
   if (isUnknownSection(command.section, context)) return refuse('unknown-section');
   const { find } = context.sections ?? NO_SECTIONS;
-  if (command.ended && command.sitting < state.meeting) {
+  if (command.ended && command.sitting < state.sitting) {
     const { sitting, section } = command;
     return section === sittingOf(state, sitting).section
       ? done()
       : done({ type: 'sitting-corrected', sitting, section });
   }
-  if (command.sitting !== state.meeting) return refuse('changed-meanwhile');
+  if (command.sitting !== state.sitting) return refuse('changed-meanwhile');
   const confirmed = confirmWholeClass(command.section, context);
-  if (confirmed.length > 0 && state.confirmedSitting !== state.meeting) return done(...confirmed);
+  if (confirmed.length > 0 && state.confirmedSitting !== state.sitting) return done(...confirmed);
   if (command.section === sittingOf(state).section) return done();
   const labelled = { type: 'sitting-labelled', section: command.section } as const;
   // Students of other sections may have had the class open at home. They are asked whether they are sitting in.
-  const students = [...state.students].flatMap(([student, { place }]) =>
-    state.plan.since === null && place === null && isGuest(command, find(student)?.section ?? null) ? student : [],
+  const students = [...state.present].flatMap(([student, { place }]) =>
+    state.agenda.since === null && place === null && isGuest(command, find(student)?.section ?? null) ? student : [],
   );
   return students.length === 0 ? done(labelled) : done(labelled, { type: 'went-home', students });
 }
@@ -144,20 +146,20 @@ function endSitting(
   const { protocols, protocol, now, after } = context;
   const closing = leaveStep(protocol.outline, state, now);
   const marks = currentMarks(protocols, after(state, closing));
-  const unmarked = hasSittingBegun(state) ? [...state.students.keys()].filter((student) => !(student in marks)) : [];
+  const unmarked = hasSittingBegun(state) ? [...state.present.keys()].filter((student) => !(student in marks)) : [];
   const earlier = findMeeting(meetingsIn(state), next.meeting);
   const prepared = earlier ? undefined : state.upcoming?.[0];
   const planned = earlier ?? prepared;
   const steps = planned?.steps ?? suggestedAgenda(protocol.outline, last);
-  const isPlain = state.sittings === undefined && next.section === null && next.meeting === state.meeting + 1;
+  const isPlain = state.sittings === undefined && next.section === null && next.meeting === state.sitting + 1;
   const { outline } = planned === undefined ? protocol : protocolIn(protocols, planned);
   const settled = { type: 'settled', settings: { ...state.settings, room: defaultSettings(outline) } } as const;
   return [
     ...closing,
-    ...adoptTickets(state, state.meeting + 1),
+    ...adoptTickets(state, state.sitting + 1),
     {
       type: 'meeting-ended',
-      meeting: state.meeting,
+      meeting: state.sitting,
       marks,
       ...(unmarked.length > 0 && { unmarked }),
       steps,

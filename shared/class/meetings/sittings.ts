@@ -1,6 +1,6 @@
 /**
- * The log treats each sitting as a meeting of its own, so `MeetingsState.meeting` and stored scopes count sittings. People and
- * requests count meetings. The two numbers are the same until a meeting is held twice.
+ * The log treats each sitting as a meeting of its own, so `meeting` in its events and scopes counts sittings. People and requests
+ * count meetings. The two numbers are the same until a meeting is held twice.
  */
 import type { MarkPair, SchemeField } from '../evidence/mark-pair.ts';
 import type { Student } from '../base/people.ts';
@@ -11,14 +11,14 @@ import { protocolIn, type Named } from '../../engine/game/protocol-id.ts';
 import type { ClassProtocol, ClassProtocols } from '../base/protocol.ts';
 import type { MeetingsState } from './types.ts';
 
-type Held = Pick<MeetingsState, 'meeting' | 'sittings'>;
+type Held = Pick<MeetingsState, 'sitting' | 'sittings'>;
 
-export function sittingOf(state: Held, number = state.meeting): Sitting {
+export function sittingOf(state: Held, number = state.sitting): Sitting {
   return state.sittings?.[number - 1] ?? { meeting: number, section: null };
 }
 
 export function sittingsIn(state: Held): readonly Sitting[] {
-  return state.sittings ?? Array.from({ length: state.meeting }, (_, i) => sittingOf(state, i + 1));
+  return state.sittings ?? Array.from({ length: state.sitting }, (_, i) => sittingOf(state, i + 1));
 }
 
 export function sittingsOf(state: Held, meeting: number): readonly number[] {
@@ -43,7 +43,7 @@ export function isGradedByTicket({ term: { ticketsFrom } }: MeetingsState, meeti
 }
 
 /** A sitting's marking scheme, as a field to pass on. */
-export function sittingScheme(state: MeetingsState, sitting = state.meeting): SchemeField {
+export function sittingScheme(state: MeetingsState, sitting = state.sitting): SchemeField {
   const { scheme } = state.term.schemes?.[sittingOf(state, sitting).meeting] ?? {};
   return scheme === undefined ? {} : { scheme };
 }
@@ -57,7 +57,7 @@ export function ticketSittings(state: Held & Pick<MeetingsState, 'term'>, meetin
 export function sittingsAttended(state: MeetingsState, who: Student): readonly Sitting[] {
   return sittingsIn(state).filter((_, i) => {
     const ended = state.term.ended[i];
-    return ended === undefined ? state.students.has(who) : who in ended.marks;
+    return ended === undefined ? state.present.has(who) : who in ended.marks;
   });
 }
 
@@ -78,15 +78,15 @@ export function isGuest(sitting: Pick<Sitting, 'section'>, section: Section | nu
 }
 
 /** Whether the class is between two sittings. Seating students starts the next one too. */
-export function isInRecess({ plan, rooms }: MeetingsState): boolean {
-  return plan.recess === true && rooms.length === 0;
+export function isInRecess({ agenda, rooms }: MeetingsState): boolean {
+  return agenda.recess === true && rooms.length === 0;
 }
 
 /**
  * Whether a meeting is in progress: from the first step to the wrap-up, or until the last step's time is up. Instructors
  * don't always get that far, so it is also over once a step is an hour overdue.
  */
-export function isMeetingOn({ plan: { steps, at, since } }: MeetingsState, now: number): boolean {
+export function isMeetingOn({ agenda: { steps, at, since } }: MeetingsState, now: number): boolean {
   const step = steps[at];
   const grace = at === steps.length - 1 && step?.minutes !== null ? 0 : 60;
   return since !== null && !traitsOf(step).isWrapUp && now < since + ((step?.minutes ?? 0) + grace) * 60_000;

@@ -15,7 +15,7 @@ import type {
 import type { EnrolmentDeclaration } from '../people/types.ts';
 import type { DealtWith, GamePoint } from './open-mistake.ts';
 import type { ClassPart, CommandContext } from '../base/part.ts';
-import type { SubjectToOpen } from './discussion/discussion.ts';
+import type { QuestionToOpen } from './discussion/discussion.ts';
 import type { Sitting, Section } from '../base/sections.ts';
 import type { Term, SittingResult } from '../evidence/mark-pair.ts';
 import type { Student } from '../base/people.ts';
@@ -84,8 +84,8 @@ export type MeetingsDecision = Decision<MeetingsEvent>;
 export type MeetingsPart<Declaration> = ClassPart<Declaration, MeetingsState, MeetingsEvent, MeetingsContext>;
 
 export interface MeetingsContext extends CommandContext<MeetingsState, MeetingsEvent> {
-  /** The subject of the next discussion, for a command that opens one. */
-  readonly subject?: SubjectToOpen;
+  /** The question of the next discussion, for a command that opens one. */
+  readonly discussed?: QuestionToOpen;
   /** The puzzles that homework and its drafts have taken, so that a warm-up can avoid them. */
   readonly puzzlesInHomework: () => readonly string[];
 }
@@ -93,7 +93,7 @@ export interface MeetingsContext extends CommandContext<MeetingsState, MeetingsE
 export interface SittingsDeclaration {
   state: {
     /** The current sitting, counted from 1. `sittingOf` says which meeting it holds. */
-    readonly meeting: number;
+    readonly sitting: number;
     /** Every sitting up to the current one. Missing while each meeting has been held once, for the whole class. */
     readonly sittings?: readonly Sitting[];
     readonly term: Term;
@@ -147,17 +147,17 @@ export interface SittingsDeclaration {
 export interface MeetingListDeclaration {
   state: {
     readonly name?: string | undefined;
-    /** The latest agenda of each meeting that the class has left. For the current meeting, `plan` applies instead. */
-    readonly plans?: ReadonlyMap<number, Agenda['steps']>;
+    /** The latest agenda of each meeting that the class has left. For the current meeting, `agenda` applies instead. */
+    readonly pastAgendas?: ReadonlyMap<number, Agenda['steps']>;
     /** The agenda with which each sitting ended, by its number. No later edit changes it. */
-    readonly taught?: ReadonlyMap<number, Agenda['steps']>;
+    readonly taughtAgendas?: ReadonlyMap<number, Agenda['steps']>;
     /** By number, each meeting's topic and the id under which it was prepared. */
-    readonly labels?: ReadonlyMap<number, { readonly id?: string; readonly topic: string | null }>;
+    readonly topics?: ReadonlyMap<number, { readonly id?: string; readonly topic: string | null }>;
     /** The meetings that the class has yet to reach, in order. */
     readonly upcoming?: readonly PreparedMeeting[];
     readonly schedule?: Schedule;
-    /** Increases with every edit of `plans` or `upcoming`, so that a page can tell when to fetch an agenda again. */
-    readonly planEdits?: number;
+    /** Increases with every edit of `pastAgendas` or `upcoming`, so that a page can tell when to fetch an agenda again. */
+    readonly agendaEdits?: number;
   };
   /** `seen` and `replaces` are what the sender saw. The command is refused if a colleague has changed that since. */
   commands:
@@ -230,7 +230,7 @@ export interface DowntimeDeclaration {
 export interface PollsDeclaration {
   state: {
     /** The current meeting's polls, counted from 1. Missing if the class has never had one. */
-    readonly asks?: readonly Poll[];
+    readonly polls?: readonly Poll[];
   };
   events: PollEvent;
 }

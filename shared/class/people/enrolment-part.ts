@@ -1,5 +1,5 @@
 /**
- * Who is in a class, and how students leave it. Leaving keeps their marks, and only the instructor can delete them. `students`
+ * Who is in a class, and how students leave it. Leaving keeps their marks, and only the instructor can delete them. `present`
  * holds only those who have come to the current meeting, so nothing seats, asks or marks the others. They wait in `absent` with
  * their identities until they open the class again.
  */
@@ -13,11 +13,11 @@ import { isStudent, withAbsent } from './students.ts';
 
 export const enrolmentPart: PeoplePart<EnrolmentDeclaration> = {
   state: {
-    students: new Map(),
+    present: new Map(),
     absent: new Map(),
     left: new Map(),
     deleted: new Set(),
-    arrived: 0,
+    arrivalCount: 0,
     locked: false,
     listedOnly: false,
     linksOnly: false,
@@ -44,7 +44,7 @@ export const enrolmentPart: PeoplePart<EnrolmentDeclaration> = {
   },
   internalCommands: {
     arrive(state, { token, student, fromHome }, { placeFor }) {
-      const who = student ?? `s${state.arrived + 1}`;
+      const who = student ?? `s${state.arrivalCount + 1}`;
       return fromHome
         ? done({ type: 'arrived', student: who, token }, { type: 'went-home', students: [who] })
         : arrive(who, token, placeFor(who));
@@ -65,21 +65,21 @@ export const enrolmentPart: PeoplePart<EnrolmentDeclaration> = {
     locked: (_, { on }) => ({ locked: on }),
     listed: (_, { only }) => ({ listedOnly: only }),
     'links-required': (_, { on }) => ({ linksOnly: on }),
-    arrived: ({ students, absent, left, arrived }, { student, token }) => ({
-      students: withEntry(students, student, { token, place: null }),
+    arrived: ({ present, absent, left, arrivalCount }, { student, token }) => ({
+      present: withEntry(present, student, { token, place: null }),
       absent: withoutEntry(absent, student),
       left: withoutEntry(left, student),
-      arrived: arrived + (absent.has(student) || left.has(student) ? 0 : 1),
+      arrivalCount: arrivalCount + (absent.has(student) || left.has(student) ? 0 : 1),
     }),
-    placed({ students }, { student, place, byHand }) {
-      const enrolled = students.get(student);
+    placed({ present }, { student, place, byHand }) {
+      const enrolled = present.get(student);
       if (!enrolled) return {};
-      return { students: withEntry(students, student, { token: enrolled.token, place, ...(byHand && { byHand }) }) };
+      return { present: withEntry(present, student, { token: enrolled.token, place, ...(byHand && { byHand }) }) };
     },
-    rekeyed({ students, absent }, { student, token }) {
+    rekeyed({ present, absent }, { student, token }) {
       if (absent.has(student)) return { absent: withEntry(absent, student, token) };
-      const enrolled = students.get(student);
-      return enrolled ? { students: withEntry(students, student, { ...enrolled, token }) } : {};
+      const enrolled = present.get(student);
+      return enrolled ? { present: withEntry(present, student, { ...enrolled, token }) } : {};
     },
     withdrew: (state, { student, asks }) => ({
       ...withoutStudents(state, [student]),
@@ -99,6 +99,6 @@ function arrive(student: Student, token: string, place: SeatPlace | null): Peopl
   return done({ type: 'arrived', student, token }, ...(place ? [{ type: 'placed', student, place } as const] : []));
 }
 
-function withoutStudents({ students, absent, left }: PeopleState, who: readonly Student[]): Partial<PeopleState> {
-  return { students: without(students, who), absent: without(absent, who), left: without(left, who) };
+function withoutStudents({ present, absent, left }: PeopleState, who: readonly Student[]): Partial<PeopleState> {
+  return { present: without(present, who), absent: without(absent, who), left: without(left, who) };
 }

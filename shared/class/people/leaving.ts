@@ -15,10 +15,10 @@ export function deletePeople(state: PeopleState, who: readonly string[]): readon
 }
 
 /** When the player of a pair leaves the seat, the partner becomes the player. */
-export function promoted({ students }: PeopleState, student: Student, to: SeatPlace | null): readonly PeopleEvent[] {
-  const from = students.get(student)?.place ?? null;
+export function promoted({ present }: PeopleState, student: Student, to: SeatPlace | null): readonly PeopleEvent[] {
+  const from = present.get(student)?.place ?? null;
   if (from?.role !== 'player' || isSameSeat(from, to)) return [];
-  const second = [...students].find(
+  const second = [...present].find(
     ([other, { place }]) => other !== student && place?.role === 'partner' && isSameSeat(place, from),
   );
   return second ? [{ type: 'placed', student: second[0], place: from }] : [];

@@ -13,7 +13,7 @@ import type {
 import { teacherByToken } from './students.ts';
 
 export const teamPart: PeoplePart<TeamDeclaration> = {
-  state: { code: '', link: '', passphrase: '', rehearsal: null },
+  state: { code: '', ownerTokenHash: '', passphrase: '', rehearsal: null },
   commands: {
     'end-rehearsal': ({ rehearsal }) =>
       rehearsal === 'on' ? done({ type: 'rehearsal-set', status: 'ended' }) : done(),
@@ -29,9 +29,9 @@ export const teamPart: PeoplePart<TeamDeclaration> = {
   events: {
     relinked(state, { link, withoutPassphrase = false }) {
       // A retry names the same link, and must not sign out a device that was added in between.
-      if (link === state.link) return {};
+      if (link === state.ownerTokenHash) return {};
       const isFromPassphrase = state.passphrase !== '' && !withoutPassphrase;
-      return { link, addedLinks: undefined, linkFromPassphrase: isFromPassphrase || undefined };
+      return { ownerTokenHash: link, addedLinks: undefined, linkFromPassphrase: isFromPassphrase || undefined };
     },
     'link-added': ({ addedLinks = [] }, { link }) => ({ addedLinks: [...addedLinks, link] }),
     'links-removed': ({ addedLinks = [] }, { links }) => ({
@@ -55,7 +55,7 @@ export const teamPart: PeoplePart<TeamDeclaration> = {
 function changePassphrase(state: PeopleState, { passphrase, sender, signedOut }: PassphraseChange): PeopleDecision {
   const changed: PeopleEvent = { type: 'passphrase-set', passphrase };
   if (signedOut.length === 0) return done(changed);
-  if (!signedOut.includes(state.link)) return done(changed, { type: 'links-removed', links: signedOut });
+  if (!signedOut.includes(state.ownerTokenHash)) return done(changed, { type: 'links-removed', links: signedOut });
   const kept = state.addedLinks?.filter((link) => link !== sender && !signedOut.includes(link)) ?? [];
   const addedAgain = kept.map((link): PeopleEvent => ({ type: 'link-added', link }));
   return done(changed, { type: 'relinked', link: sender }, ...addedAgain);

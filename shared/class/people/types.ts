@@ -44,10 +44,11 @@ export interface PassphraseChange {
 export interface TeamDeclaration {
   state: {
     readonly code: string;
-    readonly link: string;
-    /** Whoever last replaced `link` may have got in with the passphrase, so a new passphrase must end that link too. */
+    /** The hash of the token in the owner's link. */
+    readonly ownerTokenHash: string;
+    /** Whoever last replaced the owner's link may have got in with the passphrase, so a new passphrase must end that link too. */
     readonly linkFromPassphrase?: true | undefined;
-    /** The hashes of the owner's other tokens, which the passphrase and campus accounts have added since `link` was last replaced. */
+    /** The hashes of the owner's other tokens, which the passphrase and campus accounts have added since that link was last replaced. */
     readonly addedLinks?: readonly string[] | undefined;
     readonly passphrase: string;
     /** The owner's colleagues, in order of invitation. */
@@ -93,14 +94,14 @@ type EnrolmentRecord =
 export interface EnrolmentDeclaration {
   state: {
     /** Everyone who has come to the current meeting, in order of arrival. */
-    readonly students: ReadonlyMap<Student, EnrolledStudent>;
+    readonly present: ReadonlyMap<Student, EnrolledStudent>;
     /** The students of earlier meetings who have not come to this one, with the hashes of their tokens. */
     readonly absent: ReadonlyMap<Student, string>;
     /** The students who have left, and whether each has asked to be deleted. */
     readonly left: ReadonlyMap<Student, { readonly asks: boolean }>;
     readonly deleted: ReadonlySet<string>;
     /** The number of students who ever arrived. It determines the next pseudonym. */
-    readonly arrived: number;
+    readonly arrivalCount: number;
     readonly locked: boolean;
     readonly listedOnly: boolean;
     /** Homework and a student's own marks need proof. */

@@ -10,14 +10,14 @@ export const chroniclesPart: RecapPart<ChroniclesDeclaration> = {
   internalCommands: { 'hint-sent': logAsEvent },
   events: {
     'hint-sent'(state, { student, at }) {
-      const room = state.rooms.indexOf(state.students.get(student)?.place?.room ?? '') + 1 || null;
+      const room = state.rooms.indexOf(state.present.get(student)?.place?.room ?? '') + 1 || null;
       return withChronicle(state, { hints: [...chronicleOf(state).hints, { student, at, room }] });
     },
   },
   follows: {
     stepped(state, { step, at, afresh }) {
       if (afresh) return withChronicle(state, { visits: [], hints: [] });
-      const shown = shownSteps(state.plan.steps).find(({ id }) => id === stepId(state.plan, step));
+      const shown = shownSteps(state.agenda.steps).find(({ id }) => id === stepId(state.agenda, step));
       if (shown === undefined) return {};
       return withChronicle(state, { visits: [...chronicleOf(state).visits, { id: shown.id, kind: shown.kind, at }] });
     },
@@ -30,10 +30,10 @@ export const chroniclesPart: RecapPart<ChroniclesDeclaration> = {
   },
 };
 
-export function chronicleOf({ chronicles, meeting }: RecapState, sitting = meeting): Chronicle {
-  return chronicles.get(sitting) ?? { visits: [], hints: [] };
+export function chronicleOf(state: RecapState, sitting = state.sitting): Chronicle {
+  return state.chronicles.get(sitting) ?? { visits: [], hints: [] };
 }
 
 function withChronicle(state: RecapState, change: Partial<Chronicle>): ChroniclesDeclaration['state'] {
-  return { chronicles: withEntry(state.chronicles, state.meeting, { ...chronicleOf(state), ...change }) };
+  return { chronicles: withEntry(state.chronicles, state.sitting, { ...chronicleOf(state), ...change }) };
 }

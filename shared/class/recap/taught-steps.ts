@@ -41,7 +41,7 @@ export function taughtSteps(
   sitting: number,
   students: readonly StudentRecord[],
 ): readonly TaughtStep[] {
-  const steps = shownSteps(state.taught?.get(sitting) ?? state.plan.steps);
+  const steps = shownSteps(state.taughtAgendas?.get(sitting) ?? state.agenda.steps);
   const visits = chronicleOf(state, sitting).visits.filter(({ id }, i, all) => id !== all[i - 1]?.id);
   return visits.map(({ id, kind, at }, i) => {
     const step = steps.find((one) => one.id === id && one.kind === kind);
@@ -88,7 +88,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) 
 function votesResult(state: RecapState, sitting: number, id: string): StepResult | undefined {
   const tallies = talliesIn(state);
   const asked = state.discussions.filter(
-    (one) => one.meeting === sitting && one.step === id && (sitting < state.meeting || wasRevealed(one)),
+    (one) => one.meeting === sitting && one.step === id && (sitting < state.sitting || wasRevealed(one)),
   );
   const rounds = (['first', 'second'] as const).map((round): Share => {
     const tallyOf = (number: number): VoteTally => tallies.get(number)?.[round] ?? {};

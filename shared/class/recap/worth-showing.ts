@@ -6,11 +6,11 @@ import type { PlayedProtocol } from '../base/protocol.ts';
 import {
   pickBestMoments,
   type MomentQuestion,
-  type RankedSubject,
+  type RankedQuestion,
 } from '../meetings/discussion/instructive-moments.ts';
 import type { GameDigest, RuleMark } from './game-digest.ts';
 
-export interface WorthShowing extends Pick<RankedSubject, 'upset'> {
+export interface WorthShowing extends Pick<RankedQuestion, 'upset'> {
   readonly origin: Origin;
   readonly concept: Concept | null;
 }
@@ -70,18 +70,18 @@ export function pickWorthShowing(
   concepts: readonly Concept[],
 ): readonly WorthShowing[] {
   const picked: WorthShowing[] = [];
-  const conceptOf = ({ origin, question }: RankedSubject): Concept | null =>
+  const conceptOf = ({ origin, question }: RankedQuestion): Concept | null =>
     origin?.rule ? conceptOfRule([protocol], origin.rule) : question.concept;
-  const bestOf = (some: readonly MomentQuestion[]): RankedSubject => pickBestMoments(protocol, some, [], String, 1)[0];
+  const bestOf = (some: readonly MomentQuestion[]): RankedQuestion => pickBestMoments(protocol, some, [], String, 1)[0];
 
   /** Of two moments that are equally grave, the one from a game that isn't shown yet is better. */
   function pick(fitting: readonly MomentQuestion[]): void {
     const best = bestOf(fitting);
     const fresh = bestOf(fitting.filter((one) => picked.every(({ origin }) => origin.session !== one.origin?.session)));
     const isAsGrave = fresh.origin?.what === best.origin?.what && fresh.upset === best.upset;
-    const subject = isAsGrave ? fresh : best;
-    if (subject.origin !== null)
-      picked.push({ origin: subject.origin, upset: subject.upset, concept: conceptOf(subject) });
+    const discussed = isAsGrave ? fresh : best;
+    if (discussed.origin !== null)
+      picked.push({ origin: discussed.origin, upset: discussed.upset, concept: conceptOf(discussed) });
   }
 
   const mistakes = tried.filter(

@@ -11,11 +11,11 @@ import type { ClassCommand } from './types.ts';
 /** The events to store before this command. They also end an open poll, which then counts, so loading a class never does it. */
 export function upgradeAgenda(state: MeetingsState, command: ClassCommand): readonly MeetingsEvent[] {
   if (!refersToSteps(state, command)) return [];
-  const { plan, asks = [] } = state;
-  const { steps, at } = shownAgenda(plan);
+  const { agenda, polls = [] } = state;
+  const { steps, at } = shownAgenda(agenda);
   return [
-    ...(asks.at(-1)?.on === true ? [{ type: 'thawed', ask: asks.length } as const] : []),
-    ...(plan.steps.some(isRetiredStep) ? [{ type: 'planned', steps, step: at } as const] : []),
+    ...(polls.at(-1)?.on === true ? [{ type: 'thawed', ask: polls.length } as const] : []),
+    ...(agenda.steps.some(isRetiredStep) ? [{ type: 'planned', steps, step: at } as const] : []),
   ];
 }
 
@@ -23,8 +23,8 @@ function refersToSteps(state: MeetingsState, command: ClassCommand): boolean {
   if (command.type === 'set-steps') return isCurrentMeeting(state, command.meeting);
   if (command.type !== 'slide') return ['go', 'swap-meeting', 'show-shortlist', 'open-moment'].includes(command.type);
   // A hidden step is shown as the briefing before it.
-  const { steps, at } = state.plan;
+  const { steps, at } = state.agenda;
   const step = steps[at];
-  const shown = shownAgenda(state.plan);
+  const shown = shownAgenda(state.agenda);
   return step !== undefined && isHiddenStep(step, at) && currentTraits(shown).introduces;
 }

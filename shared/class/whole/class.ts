@@ -115,7 +115,7 @@ export function decideStudent(
   now: number,
   { aliases = [by], holder = by }: Partial<Pick<StudentContext, 'aliases' | 'holder'>> = {},
 ): MeetingsDecision {
-  if (!(command.type === 'leave' ? isStudent(state, by) : state.students.has(by))) return refuse('unknown-student');
+  if (!(command.type === 'leave' ? isStudent(state, by) : state.present.has(by))) return refuse('unknown-student');
   const [decide] = studentCommandsOf(command.type);
   return decide(state, command, { protocols, protocol: meetingProtocol(protocols, state), by, now, aliases, holder });
 }

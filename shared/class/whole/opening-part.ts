@@ -5,15 +5,15 @@ import { adoptTickets } from '../meetings/participation/marking-rules.ts';
 
 export const openingPart: WholePart<OpeningDeclaration> = {
   internalCommands: {
-    open(state, { code, link, passphrase, settings, plan, rehearsal, trialEnds }) {
+    open(state, { code, link, passphrase, settings, agenda, rehearsal, trialEnds }) {
       const opened: ClassEvent = { type: 'opened', code, link, passphrase, settings };
-      const planned: readonly ClassEvent[] = plan === undefined ? [] : [{ type: 'planned', steps: plan }];
+      const planned: readonly ClassEvent[] = agenda === undefined ? [] : [{ type: 'planned', steps: agenda }];
       const trial = trialEnds !== undefined && { trialEnds };
       const rehearsed: readonly ClassEvent[] = rehearsal ? [{ type: 'rehearsal-set', status: 'on', ...trial }] : [];
       return done(opened, ...rehearsed, ...planned, ...adoptTickets(state));
     },
   },
   events: {
-    opened: (_, { code, link, passphrase, settings }) => ({ code, link, passphrase, settings }),
+    opened: (_, { code, link, passphrase, settings }) => ({ code, ownerTokenHash: link, passphrase, settings }),
   },
 };

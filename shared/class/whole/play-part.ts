@@ -14,7 +14,7 @@ export const playPart: WholePart<PlayDeclaration> = {
   internalCommands: {
     play(state, command) {
       if (state.expired.has(command.session)) return done();
-      if (state.played.findLast(({ session }) => session === command.session)) return done();
+      if (state.games.findLast(({ session }) => session === command.session)) return done();
       return state.rooms.includes(command.room) || state.attempts.has(command.room)
         ? done(...adoptTickets(state), { ...command, type: 'played', scope: scopeOfRoom(state, command.room) })
         : refuse('not-in-class');
@@ -25,24 +25,24 @@ export const playPart: WholePart<PlayDeclaration> = {
       const assignment = state.attempts.get(room)?.assignment;
       const of = assignment === undefined ? placeInMeeting(state, room) : { assignment };
       return {
-        played: state.played.concat({ round: state.round, room, session, at, lesson, gone: false, ...of }),
+        games: state.games.concat({ round: state.round, room, session, at, lesson, gone: false, ...of }),
         attempts: withAttempt(state, room, { session }),
-        ...(scope && { marking: withGame(state.marking, session, scope, false) }),
+        ...(scope && { gradebook: withGame(state.gradebook, session, scope, false) }),
       };
     },
   },
 };
 
-function scopeOfRoom({ attempts, meeting }: ClassState, room: string): Scope {
+function scopeOfRoom({ attempts, sitting }: ClassState, room: string): Scope {
   const assignment = attempts.get(room)?.assignment;
-  return assignment === undefined ? { meeting } : { assignment };
+  return assignment === undefined ? { meeting: sitting } : { assignment };
 }
 
 /** The room number and label to store with a game. Rooms close with their meeting, so these can't be looked up later. */
 function placeInMeeting(state: ClassState, room: string): Partial<ClassGameEntry> {
-  const { rooms, plan } = state;
+  const { rooms, agenda } = state;
   if (!rooms.includes(room)) return {};
-  const label = rulesOf(agendaStepAt(plan, gamesAt(plan))).games?.label?.(state, room);
-  const activity = playActivity(plan);
+  const label = rulesOf(agendaStepAt(agenda, gamesAt(agenda))).games?.label?.(state, room);
+  const activity = playActivity(agenda);
   return { roomNumber: rooms.indexOf(room) + 1, ...label, ...(activity && { activity }) };
 }

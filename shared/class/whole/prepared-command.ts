@@ -4,7 +4,7 @@ import type { ClassProtocols } from '../base/protocol.ts';
 import { hasSittingBegun } from '../meetings/rooms/games.ts';
 import { decideClass, newCommandContext } from './class.ts';
 import { rulesOf } from '../meetings/steps/table.ts';
-import type { SubjectSource } from '../meetings/steps/step-rules.ts';
+import type { QuestionPick } from '../meetings/steps/step-rules.ts';
 import { schemeAfter } from '../meetings/participation/marking-rules.ts';
 import { stepChangeFor, effectOnGames, roomsForStep } from '../meetings/agenda/agenda-part.ts';
 import { roomsToSeat } from '../meetings/rooms/seats.ts';
@@ -17,7 +17,7 @@ export interface PreparedCommand {
   /** Names the meeting or homework whose archived answers the host must load first. */
   readonly recalls: OfType<ClassCommand, 'correct-key'> | null;
   /** If the command opens a question, where the host finds it. */
-  readonly subject: (state: ClassState) => SubjectSource | null;
+  readonly questionPick: (state: ClassState) => QuestionPick | null;
   /** Whether the command begins a sitting in which only connected students count as present. */
   readonly needsConnection: (state: ClassState) => boolean;
   readonly endsSitting: (state: ClassState, context: ClassContext) => boolean;
@@ -34,22 +34,22 @@ export function prepareCommand(protocols: ClassProtocols, command: ClassCommand)
   return {
     type,
     recalls: type === 'correct-key' ? command : null,
-    subject(state) {
+    questionPick(state) {
       if (type !== 'discuss' && type !== 'open-moment') return null;
-      return rulesOf(state.plan.steps[state.plan.at]).subject?.(state, command) ?? null;
+      return rulesOf(state.agenda.steps[state.agenda.at]).questionPick?.(state, command) ?? null;
     },
     needsConnection: (state) =>
       type === 'go' &&
       !hasSittingBegun(state) &&
-      effectOnGames(state.plan, command, false) !== null &&
+      effectOnGames(state.agenda, command, false) !== null &&
       schemeAfter(state, chosenScheme(command)).scheme !== undefined,
     endsSitting(state, context) {
       if (type !== 'next-meeting' && type !== 'hold-meeting') return false;
       const decision = decide(state, context);
       return decision.ok && decision.events.some((event) => event.type === 'meeting-ended');
     },
-    endsGames({ plan }, { playing }) {
-      const effect = type === 'go' ? effectOnGames(plan, command, playing.size > 0) : null;
+    endsGames({ agenda }, { playing }) {
+      const effect = type === 'go' ? effectOnGames(agenda, command, playing.size > 0) : null;
       return effect === 'start' || effect === 'end';
     },
     newRooms(state, context) {

@@ -14,14 +14,14 @@ export const swapPart: WholePart<SwapDeclaration> = {
   commands: {
     'swap-meeting'(stored, command, context) {
       const state = withShownAgendas(stored);
-      const { plan, upcoming } = state;
+      const { agenda, upcoming } = state;
       const prepared = upcoming?.find(({ id }) => id === command.meeting);
       const current = findMeeting(meetingSummaries(state), command.current);
-      if (!prepared || !current || !isCurrentMeeting(state, current.key) || isStale(command, plan.steps))
+      if (!prepared || !current || !isCurrentMeeting(state, current.key) || isStale(command, agenda.steps))
         return refuse('changed-meanwhile');
       if (current.began !== null || hasSittingBegun(state)) return refuse('meeting-begun');
       // Clear the old steps first. The agendas may share step ids, and the class would otherwise jump into the middle of the new one.
-      const emptied = { ...state, plan: { ...plan, steps: [] } };
+      const emptied = { ...state, agenda: { ...agenda, steps: [] } };
       const planned = setSteps(emptied, prepared.steps, context);
       const taken = withProtocol(state, prepared, planned, context);
       if (!taken.ok) return taken;
@@ -34,7 +34,7 @@ export const swapPart: WholePart<SwapDeclaration> = {
           id: prepared.id,
           topic,
           protocol,
-          steps: withIds(plan.steps) as readonly MeetingStep[],
+          steps: withIds(agenda.steps) as readonly MeetingStep[],
         },
         ...swapHomework(state, current.key, prepared.id),
       );

@@ -36,7 +36,7 @@ export type ClassDecision = Decision<ClassEvent>;
 export type WholePart<Declaration> = ClassPart<Declaration, ClassState, ClassEvent, MeetingsContext>;
 
 /** What the host has gathered for a decision, for any subject. */
-export type ClassContext = DecisionContext & Pick<MeetingsContext, 'subject'> & Pick<MarksContext, 'recalled'>;
+export type ClassContext = DecisionContext & Pick<MeetingsContext, 'discussed'> & Pick<MarksContext, 'recalled'>;
 
 export interface OpeningDeclaration {
   internalCommands: {
@@ -45,7 +45,7 @@ export interface OpeningDeclaration {
     readonly link: string;
     readonly passphrase: string;
     readonly settings: ClassSettings;
-    readonly plan?: readonly StoredStep[] | undefined;
+    readonly agenda?: readonly StoredStep[] | undefined;
     readonly rehearsal?: boolean | undefined;
     readonly trialEnds?: number | undefined;
   };
@@ -85,7 +85,7 @@ export interface SwapDeclaration {
   commands:
     /**
      * Swaps a prepared meeting's agenda, protocol, topic and homework with the current one's. `replaces`: the current
-     * plan's digest.
+     * agenda's digest.
      */
     { readonly type: 'swap-meeting'; readonly meeting: string; readonly current: number; readonly replaces?: string };
 }

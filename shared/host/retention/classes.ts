@@ -49,7 +49,7 @@ async function deleteClass(sweep: Sweep, state: ClassState): Promise<readonly st
   const { store } = sweep;
   const used = await streamsUsedBy(sweep, state.code).catch(() => null);
   // A log can be damaged before its snapshot. The rooms then expire by themselves, like those of an unreadable class.
-  const streams = used ?? state.played.map(({ session }) => sessionStream(session));
+  const streams = used ?? state.games.map(({ session }) => sessionStream(session));
   if (sweep.inUse().has(classStream(state.code))) return [];
   for (const stream of streams) await store.remove(stream);
   await removeClass(store, state.code, scopesOf(state));
@@ -71,8 +71,8 @@ async function releaseAll({ store }: Sweep): Promise<void> {
   await setAllDue(store, await store.idleSince(Number.MAX_SAFE_INTEGER), 0);
 }
 
-async function claimGames({ store }: Sweep, { played }: ClassState): Promise<void> {
-  const streams = played.flatMap(({ session, gone }) => (gone ? [] : sessionStream(session)));
+async function claimGames({ store }: Sweep, { games }: ClassState): Promise<void> {
+  const streams = games.flatMap(({ session, gone }) => (gone ? [] : sessionStream(session)));
   await setAllDue(store, streams, Infinity);
 }
 
@@ -85,7 +85,7 @@ async function gameExpiries(
   const inUse = sweep.inUse();
   const expired: string[] = [];
   let nextAt = Infinity;
-  for (const { session, at } of state.played.filter(({ gone }) => !gone)) {
+  for (const { session, at } of state.games.filter(({ gone }) => !gone)) {
     const stream = sessionStream(session);
     // The first releases logged neither when a game began nor that it had expired, so such a game may be missing.
     const usedAt = at !== null && at + period >= sweep.now ? at : await lastUse(sweep, stream);

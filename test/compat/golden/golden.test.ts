@@ -41,6 +41,27 @@ const eventsOf = <Event>(name: string): readonly Event[] =>
 const written = (state: unknown): string =>
   `${JSON.stringify(state, (_, value: unknown) => (value instanceof Map || value instanceof Set ? [...value] : value), 1)}\n`;
 
+/** The files were written when these fields of a class had other names. */
+const NAMES_IN_FILES = {
+  sitting: 'meeting',
+  agenda: 'plan',
+  pastAgendas: 'plans',
+  taughtAgendas: 'taught',
+  present: 'students',
+  personCount: 'people',
+  arrivalCount: 'arrived',
+  ownerTokenHash: 'link',
+  polls: 'asks',
+  progressSheets: 'sheets',
+  closedActivities: 'closed',
+  games: 'played',
+  gradebook: 'marking',
+  topics: 'labels',
+  termStart: 'start',
+  nights: 'missions',
+  agendaEdits: 'planEdits',
+};
+
 /** The order of a class's fields follows that of its parts, and means nothing, so the file keeps its own. */
 async function expectClass(name: string, state: object): Promise<void> {
   const file = fileOf(`${name}.state.json`);
@@ -48,7 +69,8 @@ async function expectClass(name: string, state: object): Promise<void> {
     key,
     undefined,
   ]);
-  await expect(written({ ...Object.fromEntries(order), ...state })).toMatchFileSnapshot(file);
+  const fields = Object.entries(state).map(([field, value]) => [NAMES_IN_FILES[field] ?? field, value]);
+  await expect(written(Object.fromEntries([...order, ...fields]))).toMatchFileSnapshot(file);
 }
 
 test.each(ROOMS)('the log of a room still loads: %s', async (name) => {
@@ -61,14 +83,14 @@ test.each(ROOMS)('the log of a room still loads: %s', async (name) => {
 test.each(EARLY_CLASSES)('the log of a class still loads: %s', async (name) => {
   const state = eventsOf<ClassEvent>(name).reduce(withEvent, NO_CLASS);
   // Today's fold keeps more of the past than these files record.
-  expect([...(state.plans?.values() ?? [])]).toEqual(state.plan.previous ? [state.plan.previous] : []);
-  const played = state.played.map((game) => ({ ...game, roomNumber: undefined, night: undefined }));
+  expect([...(state.pastAgendas?.values() ?? [])]).toEqual(state.agenda.previous ? [state.agenda.previous] : []);
+  const games = state.games.map((game) => ({ ...game, roomNumber: undefined, night: undefined }));
   await expectClass(name, {
     ...state,
-    played,
-    plans: undefined,
-    taught: undefined,
-    planEdits: undefined,
+    games,
+    pastAgendas: undefined,
+    taughtAgendas: undefined,
+    agendaEdits: undefined,
     tallies: undefined,
   });
 });

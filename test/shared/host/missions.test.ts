@@ -134,7 +134,7 @@ async function classOf(size: number) {
   await step(1);
   const missions = (): readonly (number | undefined)[] =>
     [...world.host.rooms].map(({ game, state }) => (state.phase === 'playing' ? game?.header.mission : undefined));
-  const placeOf = (student: string) => classroom().state.students.get(student)?.place;
+  const placeOf = (student: string) => classroom().state.present.get(student)?.place;
   return { world, classroom, arrive, step, missions, placeOf };
 }
 
@@ -151,7 +151,7 @@ describe('a class playing the nights of a march', () => {
     expect([missions(), generals()]).toEqual([[2], [true, true, true]]);
     await step(2);
     expect(await world.pass(60, () => missions()[0] !== undefined)).toBe(60);
-    expect(classroom().state.played).toHaveLength(2);
+    expect(classroom().state.games).toHaveLength(2);
     expect(world.errors).toEqual([]);
   });
 

@@ -181,7 +181,7 @@ describe('by default', () => {
     await teach({ type: 'played', room: 'R', session: 'over' });
     await store.remove('session/over');
     await deletedOn(1);
-    expect((await classNow()).played).toMatchObject([{ session: 'over', gone: true }]);
+    expect((await classNow()).games).toMatchObject([{ session: 'over', gone: true }]);
   });
 });
 
@@ -195,7 +195,7 @@ describe('with a period for a class’s games', () => {
     const limits = limitsFrom(given);
     expect(await deletedOn(days - 1, { limits })).toEqual([]);
     expect(await deletedOn(days, { limits })).toEqual(['session/open', 'session/over']);
-    expect((await classNow()).played).toMatchObject([{ gone: true }, { gone: true }]);
+    expect((await classNow()).games).toMatchObject([{ gone: true }, { gone: true }]);
     expect(await deletedOn(4000, { limits })).toEqual([]);
   });
 
@@ -276,7 +276,7 @@ describe('with classDays', () => {
     const own = given === undefined ? limits : limitsFrom(given);
     const state = await classNow();
     const { whole, scheduled = whole, endsBeforeStart = false } = retentionAt(state, false, 0, own);
-    expect([scheduled, endsBeforeStart]).toEqual([days, state.start > days * DAY]);
+    expect([scheduled, endsBeforeStart]).toEqual([days, state.termStart > days * DAY]);
     expect(await deletedOn(days - 1, { limits: own })).toEqual([]);
     expect(await deletedOn(days, { limits: own })).toContain('class/C');
   });

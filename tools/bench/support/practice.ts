@@ -29,7 +29,7 @@ export function practise(way: 'guesses' | 'learns', concepts: readonly Concept[]
   const task = masterySet(concepts);
   const sheet = { assignment: 1, person: 'p1', at: 0, tokens: [], solved: [] };
   const explained = new Map<Concept | null, number>();
-  let state: ClassState = { ...NO_CLASS, link: seed };
+  let state: ClassState = { ...NO_CLASS, ownerTokenHash: seed };
   let now = 0;
   let waitMs = 0;
 

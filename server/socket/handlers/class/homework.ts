@@ -201,7 +201,7 @@ function ownWork({ personalData }: Classroom, person: Person | undefined): Stude
 function isMeetingFor(classroom: Classroom, handle: string | undefined): boolean {
   const { state, personalData } = classroom;
   const sections = handle === undefined ? personalData.sections : [personalData.sectionOf(handle)];
-  const { recess, since } = state.plan;
+  const { recess, since } = state.agenda;
   const isGathering = recess === false && since === null && classroom.presence.wasJustHere(INSTRUCTOR);
   const isOn = isGathering || isMeetingOn(state, classroom.now());
   return isOn && !sections.some((section) => isGuest(sittingOf(state), section));

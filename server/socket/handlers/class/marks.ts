@@ -107,7 +107,7 @@ export const MARKS_HANDLERS = {
     return {
       ok: true,
       gradebook: ownTermOf(
-        classroom.personalData.enrolled(classroom.state),
+        classroom.personalData.deviceLookup(classroom.state),
         book,
         device,
         classroom.personalData.of(student),
@@ -141,7 +141,7 @@ export const MARKS_HANDLERS = {
 
   breaches: asInstructor(async ({ state }, { sessions }, { deps: { verdicts }, sees }) => {
     const games: Record<string, readonly RuleBreak[]> = {};
-    for (const { session, room, gone } of state.played) {
+    for (const { session, room, gone } of state.games) {
       if (gone || !sessions.includes(session)) continue;
       const found = (await verdicts.summary(session).catch(() => null))?.ruleBreaks;
       const students = playersIn(state, room, sees);

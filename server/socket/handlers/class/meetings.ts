@@ -12,7 +12,7 @@ import type { Handlers, Caller } from '../../caller.ts';
 import { asInstructor, asStudent } from './base/preconditions.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 import type { ClassState } from '#shared/class/whole/types.ts';
-import type { Subject } from '#shared/class/meetings/discussion/discussion.ts';
+import type { DiscussedQuestion } from '#shared/class/meetings/discussion/discussion.ts';
 import { findMeeting } from '#shared/class/meetings/meeting-list.ts';
 import { meetingView } from '#shared/wire/meeting-view.ts';
 import { attendanceAt } from '#shared/class/marks/attendance.ts';
@@ -20,14 +20,14 @@ import { ticketHolderIn, withCountedVotes } from '#shared/class/marks/whose-work
 
 export const MEETINGS_HANDLERS = {
   nudge: asInstructor((classroom, { student }) => {
-    if (!classroom.state.students.has(student)) return refused('unknown-student');
+    if (!classroom.state.present.has(student)) return refused('unknown-student');
     classroom.presence.nudge(student);
     return { ok: true };
   }),
 
   hint: asInstructor((classroom, { student, note = '', noteOnly, after }) => {
     const { state, presence, hints } = classroom;
-    if (!state.students.has(student)) return refused('unknown-student');
+    if (!state.present.has(student)) return refused('unknown-student');
     hints.send(state, student, { note, noteOnly: noteOnly === true && note !== '', after }, classroom.now());
     presence.changed();
     classroom.runInternal({ type: 'hint-sent', student, at: classroom.now() }, () => undefined);
@@ -99,7 +99,7 @@ export const MEETINGS_HANDLERS = {
       const record = personalData.recordOf(student);
       return (record && ticketHolderIn(state, record)) ?? student;
     };
-    const holders = new Map([...state.students.keys()].filter(sees).map((student) => [student, holderOf(student)]));
+    const holders = new Map([...state.present.keys()].filter(sees).map((student) => [student, holderOf(student)]));
     const grid = ticketGrid(protocols, outline, state, holders);
     if (cell === undefined) return { ok: true, ...grid };
     const holder = holders.get(cell.student);
@@ -142,7 +142,7 @@ export function playersIn({ members }: ClassState, room: string, sees: Caller['s
   return new Map([...(members.get(room) ?? [])].filter(([, student]) => sees(student)));
 }
 
-function narrowed<One extends Subject>(subject: One, sees: Caller['sees']): One {
+function narrowed<One extends DiscussedQuestion>(subject: One, sees: Caller['sees']): One {
   const { origin } = subject;
   return { ...subject, origin: origin && { ...origin, students: origin.students.filter(sees) } };
 }

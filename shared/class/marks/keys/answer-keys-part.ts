@@ -14,7 +14,7 @@ import type {
 } from '../types.ts';
 import { scopeKey, workIn } from '../../evidence/evidence.ts';
 import type { StoredStep } from '../../meetings/agenda/agenda.ts';
-import { rightOptions, type KeyedOwn, type OwnQuestion } from '../../base/questions.ts';
+import { rightOptions, type InstructorQuestion, type OwnQuestion } from '../../base/questions.ts';
 import { correctedOptions, ownQuestionsIn, withCurrentKeys } from './answer-keys.ts';
 import { sittingOf, ticketSittings } from '../../meetings/sittings.ts';
 import { withChangeCounted } from '../../evidence/portfolio.ts';
@@ -48,7 +48,7 @@ function correctStoredKey(
   if (correctedOptions(question, command).join() === rightOptions(question).join()) return done();
   if (seen !== undefined && seen.join() !== rightOptions(question).join()) return refuse('changed-meanwhile');
   const event = { ...command, type: 'key-corrected' } as const;
-  if ('assignment' in event || event.meeting === state.meeting) return done(event);
+  if ('assignment' in event || event.meeting === state.sitting) return done(event);
   const { meeting } = event;
   const { portfolio } = state.shelves.has(scopeKey({ meeting })) ? recalled : state;
   const corrected = evolveKeys({ ...state, portfolio }, event);
@@ -71,16 +71,16 @@ function evolveKeys(state: MarksState, event: OfType<MarksEvent, 'key-corrected'
       : { assignments: state.assignments.map((one, i) => (i + 1 === event.assignment ? { ...one, questions } : one)) };
   const column = 'meeting' in event ? `meeting_${event.meeting}` : `homework_${event.assignment}`;
   const signed = event.author && { keyCorrections: [...(state.keyCorrections ?? []), { ...event.author, column }] };
-  return withCurrentKeys({ ...state, ...changes, ...signed, marking: withChangeCounted(state.marking) }, event);
+  return withCurrentKeys({ ...state, ...changes, ...signed, gradebook: withChangeCounted(state.gradebook) }, event);
 }
 
 function rekeyTicket(
   state: MarksState,
   { meeting, key, understanding = {} }: Extract<OfType<MarksEvent, 'key-corrected'>, { meeting: number }>,
-  question: KeyedOwn,
-  questions: readonly KeyedOwn[],
-): Pick<MarksState, 'term' | 'plan' | 'plans' | 'planEdits'> {
-  const { term, plan, plans } = state;
+  question: InstructorQuestion,
+  questions: readonly InstructorQuestion[],
+): Pick<MarksState, 'term' | 'agenda' | 'pastAgendas' | 'agendaEdits'> {
+  const { term, agenda, pastAgendas } = state;
   const ticketQuestions = { ...term.ticketQuestions, [meeting]: questions };
   const ended = term.ended.map((one, i) => {
     if (i + 1 !== meeting) return one;
@@ -100,10 +100,13 @@ function rekeyTicket(
   };
 
   const held = sittingOf(state, meeting).meeting;
-  const past = plans?.get(held);
+  const past = pastAgendas?.get(held);
   return {
     term: { ...term, ticketQuestions, ended },
-    plan: { ...plan, steps: plan.steps.map(corrected), previous: plan.previous?.map(corrected) ?? null },
-    ...(past && { plans: withEntry(plans, held, past.map(corrected)), planEdits: (state.planEdits ?? 0) + 1 }),
+    agenda: { ...agenda, steps: agenda.steps.map(corrected), previous: agenda.previous?.map(corrected) ?? null },
+    ...(past && {
+      pastAgendas: withEntry(pastAgendas, held, past.map(corrected)),
+      agendaEdits: (state.agendaEdits ?? 0) + 1,
+    }),
   };
 }

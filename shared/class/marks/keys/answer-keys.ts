@@ -2,21 +2,21 @@
 import { withEntry } from '../../base/collections.ts';
 import { scopeKey, workIn, type Correction, type Evidence } from '../../evidence/evidence.ts';
 import type { Scope } from '../../base/activities.ts';
-import { rightOptions, type KeyedOwn } from '../../base/questions.ts';
+import { rightOptions, type InstructorQuestion } from '../../base/questions.ts';
 import { sittingOf } from '../../meetings/sittings.ts';
 import type { MarksState } from '../types.ts';
 import { ownQuestionsOf } from '../../homework/assignments.ts';
 
 /** The options that count as right after a correction, beginning with the key. */
 export function correctedOptions(
-  question: KeyedOwn,
+  question: InstructorQuestion,
   { key, keep }: Pick<Correction, 'key' | 'keep'>,
 ): readonly string[] {
   return [...new Set([key, ...(keep ? rightOptions(question) : [])])];
 }
 
 /** The instructor's questions in a homework, or in a meeting's ticket once somebody has begun it. */
-export function ownQuestionsIn(state: MarksState, scope: Scope): readonly KeyedOwn[] {
+export function ownQuestionsIn(state: MarksState, scope: Scope): readonly InstructorQuestion[] {
   return 'meeting' in scope
     ? (state.term.ticketQuestions[scope.meeting] ?? [])
     : ownQuestionsOf(state, scope.assignment);

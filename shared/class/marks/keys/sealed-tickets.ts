@@ -31,7 +31,7 @@ function hasEverySectionMet(state: MarksState, sections: readonly Section[], mee
   const held = sittingsOf(state, meeting).filter(
     (sitting) => (term.ended[sitting - 1] ?? term).began !== null || hasTicket(sitting),
   );
-  if (held.includes(state.meeting)) return false;
+  if (held.includes(state.sitting)) return false;
   const isFor = (section: Section | null, sitting: number): boolean => sittingOf(state, sitting).section === section;
   // The whole class may have met without the ticket, which its sections then take one by one.
   if (held.some((sitting) => isFor(null, sitting) && hasTicket(sitting))) return true;

@@ -54,10 +54,10 @@ export interface TicketStatus {
   readonly isDue: boolean;
 }
 
-export function ticketStatusOf({ term, meeting, plan }: MarksState): TicketStatus {
-  const counted = term.counted?.[meeting];
+export function ticketStatusOf({ term, sitting, agenda }: MarksState): TicketStatus {
+  const counted = term.counted?.[sitting];
   const counts = counted === undefined || counted.ticket === true;
-  return { size: term.ticketSizes[meeting] ?? 0, isDue: counts && currentTraits(plan).ticket !== 'open' };
+  return { size: term.ticketSizes[sitting] ?? 0, isDue: counts && currentTraits(agenda).ticket !== 'open' };
 }
 
 function failedTicketIn({ evidence, activities }: Work, { size, isDue }: TicketStatus): Struggle['failedTicket'] {

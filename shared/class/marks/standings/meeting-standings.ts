@@ -83,7 +83,7 @@ const REVISIT = memo<readonly Concept[]>();
 /** What the last meeting and its homework have left to revisit. Empty once this one has begun. */
 export function revisitedConcepts(protocols: Outlined, state: MarksState, register: Register): readonly Concept[] {
   const { meeting, section } = sittingOf(state);
-  if (state.plan.since !== null || meeting === 1) return [];
+  if (state.agenda.since !== null || meeting === 1) return [];
   return REVISIT([pastOf(currentWeek(protocols, state)), register, state.sections, section], () => {
     const week = weekOf(state, { meeting: meeting - 1 });
     const needs = classNeeds(protocols, standingsIn({ protocols, state, week }, register, section));
@@ -122,9 +122,9 @@ export function standingsOfStudent(viewed: WeekInView, learner: StudentRecord): 
 
 /** While a student sits in the meeting, any homework that they have done came before it, and so doesn't count yet. */
 export function countedWeek({ state, week }: WeekInView, pseudonyms: readonly string[]): Week {
-  const { plan, students } = state;
-  const isOn = sittingOf(state).meeting === week.meeting && plan.since !== null && !currentTraits(plan).isWrapUp;
-  return isOn && pseudonyms.some((who) => students.has(who)) ? { ...week, homework: [], later: [] } : week;
+  const { agenda, present } = state;
+  const isOn = sittingOf(state).meeting === week.meeting && agenda.since !== null && !currentTraits(agenda).isWrapUp;
+  return isOn && pseudonyms.some((who) => present.has(who)) ? { ...week, homework: [], later: [] } : week;
 }
 
 /** The earlier weeks, with what each student has been found to carry on from them. */

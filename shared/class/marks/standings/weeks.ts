@@ -17,8 +17,8 @@ const WEEKS = memo<Map<number, Week>>();
 
 /** A meeting and its homework have the same week, and so the same standings. It stays the same object while it is unchanged. */
 export function weekOf(state: MarksState, scope: Scope): Week {
-  const { assignments, worksheets, attempts, term, sittings, labels, upcoming } = state;
-  const followed = FOLLOWED([assignments, worksheets, attempts, term, sittings, labels, upcoming], () =>
+  const { assignments, worksheets, attempts, term, sittings, topics, upcoming } = state;
+  const followed = FOLLOWED([assignments, worksheets, attempts, term, sittings, topics, upcoming], () =>
     meetingsFollowed(state),
   );
   const meeting = 'meeting' in scope ? scope.meeting : (followed[scope.assignment - 1] ?? 0);

@@ -32,7 +32,7 @@ export function countedWorkIn(
     const visit = countedVisit(state, sittings, record);
     if (visit === undefined) {
       // If no sitting counts yet, the next one is empty, and so reveals no questions.
-      const meeting = state.sittings ? (missedSitting(sittings, section)?.number ?? state.meeting + 1) : scope.meeting;
+      const meeting = state.sittings ? (missedSitting(sittings, section)?.number ?? state.sitting + 1) : scope.meeting;
       return { state, scope: { meeting }, who: undefined };
     }
     const {

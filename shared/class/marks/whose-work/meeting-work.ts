@@ -140,13 +140,13 @@ export function withPooledWork(
     ...state,
     portfolio: withEntry(portfolio, scopeKey(scope), withEntry(everyone, who, work)),
     term: { ...term, ended },
-    closed: undefined,
+    closedActivities: undefined,
   };
 }
 
 /** The same for the current sitting, with the work of all these pseudonyms. */
 export function withCurrentWork(state: MarksState, who: Student, pseudonyms: readonly string[]): MarksState {
-  const sitting = state.meeting;
+  const sitting = state.sitting;
   const everyone = workIn(state.portfolio, { meeting: sitting });
   const visits = pseudonyms.filter((one) => everyone.has(one)).map((one) => ({ who: one, sitting }));
   if (visits.every((visit) => visit.who === who)) return state;
@@ -157,7 +157,7 @@ export function withCurrentWork(state: MarksState, who: Student, pseudonyms: rea
 export function ticketHolderIn(state: MarksState, record: StudentRecord): Student | undefined {
   const scope = { meeting: sittingOf(state).meeting };
   const tries = record.pseudonyms.filter((who) => who.startsWith('s') && hasTry(state, scope, who));
-  return countedTry(state, scope, record, tries, (who) => ticketAnswersIn(state, state.meeting, who));
+  return countedTry(state, scope, record, tries, (who) => ticketAnswersIn(state, state.sitting, who));
 }
 
 /** The pseudonym under which a device answers the exit ticket: that of a try which it may continue, or else its own. */
@@ -167,7 +167,7 @@ export function ticketHolderFor(state: MarksState, { held }: Pick<Device, 'held'
 
 /** The student's work in the current sitting: the try that counts, and the rest of what any of their devices did. */
 export function currentWorkOf(state: MarksState, record: StudentRecord): Work | undefined {
-  const scope = { meeting: state.meeting };
+  const scope = { meeting: state.sitting };
   const pseudonyms = record.pseudonyms.filter((who) => workIn(state.portfolio, scope).has(who));
   const [first = ''] = pseudonyms;
   const who = pseudonyms.length < 2 ? first : (ticketHolderIn(state, { ...record, pseudonyms }) ?? first);
@@ -178,11 +178,11 @@ const HOLDERS = memo<readonly TicketHolder[]>();
 
 /** One for each student in the meeting. Until they have a try, it is their latest device to arrive. */
 export function ticketHolders(state: MarksState, register: Register): readonly TicketHolder[] {
-  return HOLDERS([state.students, register, state.tries], () => {
+  return HOLDERS([state.present, register, state.tries], () => {
     const ownerOf = (who: Student) => [recordOf(register, who) ?? who];
     const begun = state.tries?.get(scopeKey({ meeting: sittingOf(state).meeting }))?.keys() ?? [];
     const tries = grouped([...begun], ownerOf);
-    return [...grouped([...state.students.keys()], ownerOf)].map(([record, present]) => {
+    return [...grouped([...state.present.keys()], ownerOf)].map(([record, present]) => {
       const hasSeveral = typeof record !== 'string' && record.pseudonyms.length > 1;
       const counted = (hasSeveral ? ticketHolderIn(state, record) : undefined) ?? present.at(-1) ?? '';
       return { counted, latest: tries.get(record)?.at(-1) ?? counted };
@@ -206,7 +206,7 @@ export function withCountedVotes<State extends MarksState>(state: State, registe
   const counted = WITH_VOTES([state, register], () => ({
     ...state,
     discussions: state.discussions.map((one) =>
-      one.meeting === state.meeting ? { ...one, first: oneEach(one.first), second: oneEach(one.second) } : one,
+      one.meeting === state.sitting ? { ...one, first: oneEach(one.first), second: oneEach(one.second) } : one,
     ),
   }));
   return counted as State;

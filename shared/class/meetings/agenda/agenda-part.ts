@@ -52,16 +52,16 @@ import { generatorField, newestGenerator } from '#shared/learning/questions/ques
 import type { AgendaDeclaration } from './types.ts';
 
 export const agendaPart: MeetingsPart<AgendaDeclaration> = {
-  state: { plan: newAgenda(FALLBACK_STEPS) },
+  state: { agenda: newAgenda(FALLBACK_STEPS) },
   commands: {
     go(state, command, context) {
-      if (state.plan.at === command.from && !(command.to in state.plan.steps)) return refuse('unknown-step');
+      if (state.agenda.at === command.from && !(command.to in state.agenda.steps)) return refuse('unknown-step');
       const change = stepChangeFor(state, command, context);
       return change === null ? done() : done(...takeStep(state, change, context));
     },
-    slide({ plan }, { slide, beat = 0 }) {
-      if (slide >= slidesOf(plan.steps[plan.at])) return refuse('unknown-step');
-      if (slide === plan.slide && beat === plan.beat) return done();
+    slide({ agenda }, { slide, beat = 0 }) {
+      if (slide >= slidesOf(agenda.steps[agenda.at])) return refuse('unknown-step');
+      if (slide === agenda.slide && beat === agenda.beat) return done();
       return done({ type: 'slide-shown', slide, ...(beat > 0 && { beat }) });
     },
     'set-steps'(stored, command, context) {
@@ -70,37 +70,38 @@ export const agendaPart: MeetingsPart<AgendaDeclaration> = {
       const { meeting, steps } = command;
       if (meeting !== undefined && !isCurrentMeeting(state, meeting))
         return reviseMeeting(context.protocols, state, meeting, command);
-      if (isStale(command, state.plan.steps)) return refuse('unknown-step');
+      if (isStale(command, state.agenda.steps)) return refuse('unknown-step');
       return withProtocol(state, command, setSteps(state, steps, context), context);
     },
-    'hold-nights'({ plan, rooms }, { on, room }) {
+    'hold-nights'({ agenda, rooms }, { on, room }) {
       if (room !== undefined && !rooms.includes(room)) return refuse('changed-meanwhile');
-      if (room !== undefined) return isHeldBack(plan, room) === on ? done() : done({ type: 'nights-held', on, room });
-      const isSo = (plan.nightsHeld ?? false) === on && !plan.heldRooms?.length;
+      if (room !== undefined) return isHeldBack(agenda, room) === on ? done() : done({ type: 'nights-held', on, room });
+      const isSo = (agenda.nightsHeld ?? false) === on && !agenda.heldRooms?.length;
       return isSo ? done() : done({ type: 'nights-held', on });
     },
-    'hold-wall': ({ plan }, { scene }) => (plan.held === scene ? done() : done({ type: 'wall-held', scene })),
+    'hold-wall': ({ agenda }, { scene }) => (agenda.held === scene ? done() : done({ type: 'wall-held', scene })),
   },
   events: {
-    planned({ plan }, event) {
-      const { steps, step: at = plan.at, slide = plan.slide, idle } = event;
-      const { startedAs: before, ...next } = { ...plan, steps, at, slide, ...(idle && { idle }) };
+    planned({ agenda }, event) {
+      const { steps, step: at = agenda.at, slide = agenda.slide, idle } = event;
+      const { startedAs: before, ...next } = { ...agenda, steps, at, slide, ...(idle && { idle }) };
       const startedAs =
-        event.startedAs ?? (before && afterEdit(before, plan.steps[gamesAt(plan)], steps[gamesAt(next)]));
-      return { plan: startedAs ? { ...next, startedAs } : next };
+        event.startedAs ?? (before && afterEdit(before, agenda.steps[gamesAt(agenda)], steps[gamesAt(next)]));
+      return { agenda: startedAs ? { ...next, startedAs } : next };
     },
-    stepped: (state, event) => ({ plan: stepped(state, event) }),
-    'slide-shown': ({ plan }, { slide, beat = 0 }) => ({ plan: { ...plan, slide, beat, held: null } }),
-    'nights-held'({ plan, rooms }, { on, room }) {
-      if (room === undefined) return { plan: { ...plan, nightsHeld: on, ...(plan.heldRooms && { heldRooms: [] }) } };
-      const heldRooms = rooms.filter((one) => (one === room ? on : isHeldBack(plan, one)));
-      return { plan: { ...plan, nightsHeld: false, heldRooms } };
+    stepped: (state, event) => ({ agenda: stepped(state, event) }),
+    'slide-shown': ({ agenda }, { slide, beat = 0 }) => ({ agenda: { ...agenda, slide, beat, held: null } }),
+    'nights-held'({ agenda, rooms }, { on, room }) {
+      if (room === undefined)
+        return { agenda: { ...agenda, nightsHeld: on, ...(agenda.heldRooms && { heldRooms: [] }) } };
+      const heldRooms = rooms.filter((one) => (one === room ? on : isHeldBack(agenda, one)));
+      return { agenda: { ...agenda, nightsHeld: false, heldRooms } };
     },
-    'recess-set': ({ plan }, { on }) => ({ plan: { ...plan, recess: on } }),
-    'wall-held': ({ plan }, { scene }) => ({ plan: { ...plan, held: scene } }),
+    'recess-set': ({ agenda }, { on }) => ({ agenda: { ...agenda, recess: on } }),
+    'wall-held': ({ agenda }, { scene }) => ({ agenda: { ...agenda, held: scene } }),
   },
   follows: {
-    'meeting-ended': ({ plan, round }, { steps }) => ({ plan: newAgenda(steps, round + 1, plan.steps) }),
+    'meeting-ended': ({ agenda, round }, { steps }) => ({ agenda: newAgenda(steps, round + 1, agenda.steps) }),
   },
 };
 
@@ -112,23 +113,23 @@ function afterEdit(startedAs: StoredStep, old?: StoredStep, edited?: StoredStep)
   return Object.fromEntries(fields) as StoredStep;
 }
 
-function stepped({ plan, round, students }: MeetingsState, event: OfType<MeetingsEvent, 'stepped'>): Agenda {
-  if (event.afresh) return newAgenda(plan.steps, round, plan.previous);
+function stepped({ agenda, round, present }: MeetingsState, event: OfType<MeetingsEvent, 'stepped'>): Agenda {
+  if (event.afresh) return newAgenda(agenda.steps, round, agenda.previous);
   // Older logs don't name the slide. Going back to their briefing returned to its last one.
-  const isBackAtBriefing = event.step < plan.at && traitsOf(plan.steps[event.step]).introduces;
+  const isBackAtBriefing = event.step < agenda.at && traitsOf(agenda.steps[event.step]).introduces;
   const { step: at, slide = isBackAtBriefing ? SLIDES.length - 1 : 0, at: since, roads, preview, idle, paused } = event;
   // A step doesn't count as finished if the instructor passes through it with no students present.
-  const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];
-  const keepsGames = paused !== undefined || plan.paused === stepId(plan, at);
-  const startedAs = keepsGames ? plan.startedAs : event.startedAs;
+  const left = at > agenda.at && present.size > 0 ? [stepId(agenda)] : [];
+  const keepsGames = paused !== undefined || agenda.paused === stepId(agenda, at);
+  const startedAs = keepsGames ? agenda.startedAs : event.startedAs;
   return {
-    ...newAgenda(plan.steps, round, plan.previous),
-    ...(keepsGames && plan.nightsHeld === true && { nightsHeld: true }),
-    ...(keepsGames && plan.heldRooms && { heldRooms: plan.heldRooms }),
+    ...newAgenda(agenda.steps, round, agenda.previous),
+    ...(keepsGames && agenda.nightsHeld === true && { nightsHeld: true }),
+    ...(keepsGames && agenda.heldRooms && { heldRooms: agenda.heldRooms }),
     at,
     slide,
     since,
-    finished: [...new Set([...plan.finished, ...left])],
+    finished: [...new Set([...agenda.finished, ...left])],
     ...(roads !== undefined && { roads }),
     ...(preview && { preview }),
     ...(startedAs && { startedAs }),
@@ -151,27 +152,27 @@ const hasGames = (step: StoredStep | undefined): boolean => traitsOf(step).games
 
 const slidesOf = (step: StoredStep | undefined): number => (step && rulesOf(step).slides?.(step)) ?? 0;
 
-export function gamesOf(plan: Agenda): GamesStatus {
-  if (areGamesPaused(plan)) return 'paused';
-  return hasGames(plan.steps[gamesAt(plan)]) ? 'on' : 'none';
+export function gamesStatus(agenda: Agenda): GamesStatus {
+  if (areGamesPaused(agenda)) return 'paused';
+  return hasGames(agenda.steps[gamesAt(agenda)]) ? 'on' : 'none';
 }
 
-export function gameStepId(plan: Agenda): string | null {
-  return gamesOf(plan) === 'none' ? null : stepId(plan, gamesAt(plan));
+export function gameStepId(agenda: Agenda): string | null {
+  return gamesStatus(agenda) === 'none' ? null : stepId(agenda, gamesAt(agenda));
 }
 
 /**
  * What a `go` command does to the games, or null for nothing. Going back pauses them, so that nothing is lost. Returning
  * to a finished step starts none, because a game cut short again would lower the students' participation.
  */
-export function effectOnGames(plan: Agenda, { from, to }: OfType<MeetingsCommand, 'go'>, isPlaying: boolean) {
-  const { steps, at, finished } = plan;
+export function effectOnGames(agenda: Agenda, { from, to }: OfType<MeetingsCommand, 'go'>, isPlaying: boolean) {
+  const { steps, at, finished } = agenda;
   if (from !== at || !(to in steps)) return null;
-  const running = gamesOf(plan) === 'none' ? -1 : gamesAt(plan);
-  if (to === running && areGamesPaused(plan)) return 'resume';
+  const running = gamesStatus(agenda) === 'none' ? -1 : gamesAt(agenda);
+  if (to === running && areGamesPaused(agenda)) return 'resume';
   if (to === at) return hasGames(steps[at]) && !(running === at && isPlaying) ? 'start' : null;
   if (to < running) return 'pause';
-  return to > at && hasGames(steps[to]) && !finished.includes(stepId(plan, to)) ? 'start' : 'end';
+  return to > at && hasGames(steps[to]) && !finished.includes(stepId(agenda, to)) ? 'start' : 'end';
 }
 
 /** The change of step that a `go` command makes. Null if it does nothing. */
@@ -181,11 +182,11 @@ export function stepChangeFor(
   context: MeetingsContext,
 ): StepChange | null {
   const { protocol, playing, inTurn } = context;
-  const { plan, rooms } = state;
-  const effect = effectOnGames(plan, go, playing.size > 0);
-  const planned = plan.steps[go.to];
+  const { agenda, rooms } = state;
+  const effect = effectOnGames(agenda, go, playing.size > 0);
+  const planned = agenda.steps[go.to];
   if (effect === null || planned === undefined) return null;
-  const step = effect === 'start' ? planned : (agendaStepAt(plan, go.to) ?? planned);
+  const step = effect === 'start' ? planned : (agendaStepAt(agenda, go.to) ?? planned);
   const { outline } = protocol;
   const { games } = rulesOf(step);
   const isAtStart = go.to === 0 && effect !== 'start' && effect !== 'resume';
@@ -205,11 +206,11 @@ export function stepChangeFor(
     ...chosenScheme(go),
     stepped: {
       step: go.to,
-      slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
+      slide: go.to < agenda.at ? Math.max(0, slidesOf(step) - 1) : 0,
       campaign: true,
       ...generatorField(newestGenerator(context.protocols)),
       ...(effect === 'start' && go.tracksRules && { tracksRules: true }),
-      ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
+      ...(pauses && { paused: stepId(agenda, gamesAt(agenda)) }),
       ...(games && (effect === 'pause' || effect === 'end') && { idle: true }),
       ...(isAtStart && !pauses && isUntouched(outline, state) && { afresh: true }),
       // Every room marches on the same roads.
@@ -220,14 +221,14 @@ export function stepChangeFor(
 }
 
 /** The roads' seed is secret, as students never see the link's hash. The agenda stores it, because the link can be replaced. */
-function roadsOf({ plan, link, meeting }: MeetingsState): string {
-  const dice = new Dice(`${link} roads ${meeting}`);
-  return plan.roads ?? Array.from({ length: 4 }, () => newSeed(dice)).join('');
+function roadsOf({ agenda, ownerTokenHash, sitting }: MeetingsState): string {
+  const dice = new Dice(`${ownerTokenHash} roads ${sitting}`);
+  return agenda.roads ?? Array.from({ length: 4 }, () => newSeed(dice)).join('');
 }
 
 /** Whether no student has played or answered anything in this meeting. */
 function isUntouched(outline: Outline, state: MeetingsState): boolean {
-  const scope = { meeting: state.meeting };
+  const scope = { meeting: state.sitting };
   const hasWork = sessionsIn(state, scope).length + workIn(state.portfolio, scope).size > 0;
   return !hasWork && !ACTIVITY_RULES.some((activity) => activity.isBegun?.(outline, state));
 }
@@ -253,7 +254,7 @@ function takeStep(state: MeetingsState, change: StepChange, context: MeetingsCon
     beginCounting,
     // Starting afresh discards the questions, on which nobody has voted, so there is no vote to close.
     (next) => (change.stepped.afresh && isVotingStep(next) ? [] : leaveStep(protocol.outline, next, context.now)),
-    (next) => rulesOf(next.plan.steps[change.stepped.step]).approach?.(next, change.stepped.step, context) ?? [],
+    (next) => rulesOf(next.agenda.steps[change.stepped.step]).approach?.(next, change.stepped.step, context) ?? [],
     endWaiting,
     change.prepare,
     (next) => (change.seats(next) ? eventsOf(seatStudents(protocol.outline, next, false, context)) : []),
@@ -265,18 +266,21 @@ function takeStep(state: MeetingsState, change: StepChange, context: MeetingsCon
 }
 
 export function leaveStep(outline: Outline, state: MeetingsState, now: number): readonly MeetingsEvent[] {
-  const { plan, rooms, students } = state;
-  const closed = rulesOf(plan.steps[plan.at]).activity?.close(outline, state, now) ?? [];
+  const { agenda, rooms, present } = state;
+  const closed = rulesOf(agenda.steps[agenda.at]).activity?.close(outline, state, now) ?? [];
   const hadGames =
-    gamesOf(plan) === 'on' && playActivity(plan) === null && rooms.length > 0 && hasLastedEnough(state, plan, now);
+    gamesStatus(agenda) === 'on' &&
+    playActivity(agenda) === null &&
+    rooms.length > 0 &&
+    hasLastedEnough(state, agenda, now);
   // Each room has its own games, at its own pace, so a latecomer is counted as missing one activity for the whole step.
   return hadGames && sittingScheme(state).scheme
-    ? [...closed, { type: 'activity-closed', activity: `game ${stepId(plan)}`, who: [...students.keys()] }]
+    ? [...closed, { type: 'activity-closed', activity: `game ${stepId(agenda)}`, who: [...present.keys()] }]
     : closed;
 }
 
 function enterStep(state: MeetingsState, context: MeetingsContext): readonly MeetingsEvent[] {
-  const step = state.plan.steps[state.plan.at];
+  const step = state.agenda.steps[state.agenda.at];
   return (step && rulesOf(step).enter?.(state, step, context)) ?? [];
 }
 
@@ -286,13 +290,13 @@ export function setSteps(
   steps: readonly MeetingStep[],
   context: MeetingsContext,
 ): MeetingsDecision {
-  const { plan } = state;
+  const { agenda } = state;
   const found = steps.findIndex(
-    ({ kind }, at) => stepId({ steps, at }) === stepId(plan) && kind === plan.steps[plan.at]?.kind,
+    ({ kind }, at) => stepId({ steps, at }) === stepId(agenda) && kind === agenda.steps[agenda.at]?.kind,
   );
-  if (found === -1 && plan.at > 0) return refuse('current-step');
+  if (found === -1 && agenda.at > 0) return refuse('current-step');
   const step = Math.max(0, found);
-  const slide = Math.max(0, Math.min(plan.slide, slidesOf(steps[step]) - 1));
+  const slide = Math.max(0, Math.min(agenda.slide, slidesOf(steps[step]) - 1));
   const idle = found === -1 && hasGames(steps[step]);
   return done(
     ...context.inTurn(

@@ -46,7 +46,7 @@ export interface BattlesStep extends StepBase<'battles'>, MayBeOptional {
   readonly sets?: true;
 }
 
-export interface MissionsStep extends StepBase<'missions'>, MayBeOptional {
+export interface NightsStep extends StepBase<'missions'>, MayBeOptional {
   /** The pace of a march, as the room setting of that name. */
   readonly clock?: (typeof CAMPAIGN_PACES)[number];
   /** The night of the march at which every room begins this step, from 1. Without it, each plays its next night. */
@@ -98,7 +98,7 @@ export type MeetingStep =
   | SlidesStep
   | WarmUpStep
   | BattlesStep
-  | MissionsStep
+  | NightsStep
   | PlayStep
   | DiscussStep
   | VoteStep
@@ -253,42 +253,44 @@ export const FALLBACK_STEPS: readonly StoredStep[] = [
  * number of meetings on it that come before. Only the first has the briefing, and the one after battles has the campaign's.
  */
 export function presetAgendas(outline: Outline, earlier = 0): readonly (readonly MeetingStep[])[] {
-  const plans = briefedPlans(outline, earlier);
-  if (earlier === 0) return plans;
-  return plans
+  const agendas = briefedAgendas(outline, earlier);
+  if (earlier === 0) return agendas;
+  return agendas
     .map(withoutBriefing)
-    .map((plan) => (outline.hasCunning && earlier === 1 ? withCampaignBriefing(plan) : plan));
+    .map((agenda) => (outline.hasCunning && earlier === 1 ? withCampaignBriefing(agenda) : agenda));
 }
 
 /** Inserts the campaign's briefing just before the first nights, and takes three minutes from them. */
-export function withCampaignBriefing<One extends StoredStep>(plan: readonly One[]): readonly (One | BriefStep)[] {
-  const first = plan.find(({ kind }) => kind === 'missions');
+export function withCampaignBriefing<One extends StoredStep>(agenda: readonly One[]): readonly (One | BriefStep)[] {
+  const first = agenda.find(({ kind }) => kind === 'missions');
   const minutes = minutesOf(first ? [first] : []) - 3;
-  if (minutes < 3 || plan.length >= AGENDA_LIMITS.steps) return plan;
+  if (minutes < 3 || agenda.length >= AGENDA_LIMITS.steps) return agenda;
   const briefing = {
     kind: 'brief',
     minutes: 3,
     campaign: true,
     ...(first?.id !== undefined && { id: 'march' }),
   } as const;
-  return plan.flatMap((step): (One | BriefStep)[] => (step === first ? [briefing, { ...step, minutes }] : [step]));
+  return agenda.flatMap((step): (One | BriefStep)[] => (step === first ? [briefing, { ...step, minutes }] : [step]));
 }
 
 /** Removes the briefing, and gives its time to the first nights, or else to the last puzzle. */
-function withoutBriefing(plan: readonly MeetingStep[]): readonly MeetingStep[] {
-  const rest = plan.filter(({ kind }) => kind !== 'brief');
+function withoutBriefing(agenda: readonly MeetingStep[]): readonly MeetingStep[] {
+  const rest = agenda.filter(({ kind }) => kind !== 'brief');
   const main = rest.find(({ kind }) => kind === 'missions') ?? rest.findLast(({ kind }) => kind === 'warm-up');
-  const freed = minutesOf(plan) - minutesOf(rest);
-  if (freed === 0) return plan;
+  const freed = minutesOf(agenda) - minutesOf(rest);
+  if (freed === 0) return agenda;
   return rest.map((step) => (step === main ? { ...step, minutes: minutesOf([step]) + freed } : step));
 }
 
-function briefedPlans(outline: Outline, earlier: number): readonly (readonly MeetingStep[])[] {
+function briefedAgendas(outline: Outline, earlier: number): readonly (readonly MeetingStep[])[] {
   const { classLengths = [], keyPuzzles } = outline;
   if (keyPuzzles === undefined) {
-    const plans: Record<keyof typeof AGENDAS, readonly MeetingStep[]> =
+    const agendas: Record<keyof typeof AGENDAS, readonly MeetingStep[]> =
       outline.hasCunning && earlier === 0 ? BATTLE_AGENDAS : AGENDAS;
-    return Object.values(plans).filter((plan) => plan === plans.free || classLengths.includes(minutesOf(plan)));
+    return Object.values(agendas).filter(
+      (agenda) => agenda === agendas.free || classLengths.includes(minutesOf(agenda)),
+    );
   }
   let rounds: readonly MeetingStep[] = keyPuzzles.flatMap((puzzle): MeetingStep[] => [
     { kind: 'warm-up', minutes: puzzle === keyPuzzles.at(-1) ? 8 : 5, puzzle },
@@ -356,19 +358,19 @@ export function withIds(steps: readonly StoredStep[]): readonly StoredStep[] {
 }
 
 /** The index of the step whose games, if it has any, are running or paused. -1 if there is none. */
-export function gamesAt(plan: Agenda): number {
-  if (plan.paused !== undefined) return plan.steps.findIndex((_, index) => stepId(plan, index) === plan.paused);
+export function gamesAt(agenda: Agenda): number {
+  if (agenda.paused !== undefined) return agenda.steps.findIndex((_, index) => stepId(agenda, index) === agenda.paused);
   // A first step waits until its games are started. In an agenda without ids, seating starts them.
-  return plan.idle || (plan.since === null && plan.steps[plan.at]?.id !== undefined) ? -1 : plan.at;
+  return agenda.idle || (agenda.since === null && agenda.steps[agenda.at]?.id !== undefined) ? -1 : agenda.at;
 }
 
 /** The step whose rules apply at this index, which by default is the current one. */
-export function agendaStepAt(plan: Agenda, index = plan.at): StoredStep | undefined {
-  return plan.startedAs && index === gamesAt(plan) ? plan.startedAs : plan.steps[index];
+export function agendaStepAt(agenda: Agenda, index = agenda.at): StoredStep | undefined {
+  return agenda.startedAs && index === gamesAt(agenda) ? agenda.startedAs : agenda.steps[index];
 }
 
-export function areGamesPaused(plan: Agenda): boolean {
-  return plan.paused !== undefined && gamesAt(plan) !== -1;
+export function areGamesPaused(agenda: Agenda): boolean {
+  return agenda.paused !== undefined && gamesAt(agenda) !== -1;
 }
 
 /** How many milliseconds into the wrap-up a student may finish a ticket they have begun. Showing the key points ends it early. */

@@ -21,7 +21,7 @@ export const isRetiredStep = (step: StoredStep): step is RetiredStep => ['sit', 
 export const isHiddenStep = ({ kind }: StoredStep, at: number): boolean => at > 0 && (kind === 'sit' || kind === 'ask');
 
 const STEPS = memo<AgendaView['steps']>();
-const PLAN = memo<ShownAgenda>();
+const SHOWN = memo<ShownAgenda>();
 
 export function shownSteps(steps: readonly StoredStep[]): AgendaView['steps'] {
   return STEPS([steps], () =>
@@ -38,14 +38,14 @@ export function shownSteps(steps: readonly StoredStep[]): AgendaView['steps'] {
 }
 
 /** A class at a hidden step is shown at the one before it. */
-export function shownAgenda(plan: Agenda): ShownAgenda {
-  return PLAN([plan], () => {
-    const at = plan.steps.filter((step, index) => index <= plan.at && !isHiddenStep(step, index)).length - 1;
-    return { ...plan, steps: shownSteps(plan.steps), at, previous: plan.previous && shownSteps(plan.previous) };
+export function shownAgenda(agenda: Agenda): ShownAgenda {
+  return SHOWN([agenda], () => {
+    const at = agenda.steps.filter((step, index) => index <= agenda.at && !isHiddenStep(step, index)).length - 1;
+    return { ...agenda, steps: shownSteps(agenda.steps), at, previous: agenda.previous && shownSteps(agenda.previous) };
   });
 }
 
 export function withShownAgendas<State extends MeetingsState>(state: State): State {
-  const plans = new Map([...(state.plans ?? [])].map(([meeting, steps]) => [meeting, shownSteps(steps)]));
-  return { ...state, plan: shownAgenda(state.plan), plans };
+  const pastAgendas = new Map([...(state.pastAgendas ?? [])].map(([meeting, steps]) => [meeting, shownSteps(steps)]));
+  return { ...state, agenda: shownAgenda(state.agenda), pastAgendas };
 }

@@ -63,4 +63,5 @@ export function isOnlyPlay(steps: readonly StoredStep[]): boolean {
 
 const AROUND_GAMES: readonly string[] = ['arrive', 'discuss', 'end'] satisfies StepKind[];
 
-export const gameKindIn = (plan: Agenda): StepTraits['games'] => traitsOf(agendaStepAt(plan, gamesAt(plan))).games;
+export const gameKindIn = (agenda: Agenda): StepTraits['games'] =>
+  traitsOf(agendaStepAt(agenda, gamesAt(agenda))).games;

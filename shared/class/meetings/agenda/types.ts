@@ -5,7 +5,7 @@ import type { MeetingKey } from '../meeting.ts';
 
 export interface AgendaDeclaration {
   state: {
-    readonly plan: Agenda;
+    readonly agenda: Agenda;
   };
   commands:
     /**

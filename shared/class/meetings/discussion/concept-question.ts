@@ -17,7 +17,7 @@ const SLOT = { isIntroductory: true, opensConcept: true };
  * one that no sitting has had. Students never see the hash of the instructor's link, so they can't draw it themselves.
  */
 export function questionOnConcept(protocols: ClassProtocols, state: MeetingsState, concept: Concept): Question {
-  const seed = `${state.link} sitting ${state.meeting} step ${stepId(state.plan)} ${concept}`;
+  const seed = `${state.ownerTokenHash} sitting ${state.sitting} step ${stepId(state.agenda)} ${concept}`;
   const asked = state.discussions.map(({ question }) => question).filter((one) => one.concept === concept);
   const isNew = (question: Question): boolean => !asked.some((one) => isSame(withoutKey(one), withoutKey(question)));
   const divides = ({ explanation }: Question): boolean =>

@@ -10,14 +10,14 @@ import type { MeetingsState } from '../types.ts';
 /** The sitting in which a game, or the game of an instance, was played. Null if it is homework, or has been deleted. */
 export function sittingOfGame(state: MeetingsState, session: string): number | null {
   const game = findClassGame(state, splitInstanceId(session).game);
-  const scope = game && scopeOfGame(state.marking, game);
+  const scope = game && scopeOfGame(state.gradebook, game);
   return scope !== null && 'meeting' in scope ? scope.meeting : null;
 }
 
 /** The current step's moments, without those of a deleted game, another protocol or another section. */
 export function debriefMoments(state: MeetingsState): readonly GameMoment[] {
   const { section } = sittingOf(state);
-  return momentsOfStep(state.plan.steps[state.plan.at]).filter(({ session }) => {
+  return momentsOfStep(state.agenda.steps[state.agenda.at]).filter(({ session }) => {
     const sitting = sittingOfGame(state, session);
     if (sitting === null) return false;
     const played = sittingOf(state, sitting).section;

@@ -1,7 +1,7 @@
 /** What students, the projector and the instructor see of a discussion. */
 import type { Verdict } from '#shared/engine/game/verdict.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
-import type { Discussion, DiscussionStage, FilmView, Origin, Subject, VoteTally } from './discussion.ts';
+import type { Discussion, DiscussionStage, FilmView, Origin, DiscussedQuestion, VoteTally } from './discussion.ts';
 import type { WholeTable } from '../../evidence/teaching.ts';
 import type { Student } from '../../base/people.ts';
 import { withoutKey, type ClassQuestion, type PosedClassQuestion } from '../../base/questions.ts';
@@ -14,7 +14,7 @@ import {
   stageBefore,
   tallyVotes,
 } from './open-discussion.ts';
-import type { RankedSubject } from './instructive-moments.ts';
+import type { RankedQuestion } from './instructive-moments.ts';
 import { momentsToCome } from './debrief.ts';
 import type { MeetingsState } from '../types.ts';
 
@@ -61,7 +61,7 @@ export interface DashboardDiscussion extends DiscussionView {
 }
 
 /** The instructor's notes. They are kept out of the views, because the projector gets the same view as the dashboard. */
-export interface DiscussionNotes extends Subject {
+export interface DiscussionNotes extends DiscussedQuestion {
   readonly number: number;
   readonly votes: readonly {
     readonly student: Student;
@@ -148,7 +148,7 @@ function notesOn({ number, question, origin, first, second }: Discussion): Discu
 }
 
 /** One of the moments from which the instructor chooses a question. Only the instructor may see them. */
-export interface ShortlistEntry extends RankedSubject {
+export interface ShortlistEntry extends RankedQuestion {
   readonly id: string;
   /** Null for a generated position, or if the game has been deleted. `night` is null outside a campaign. */
   readonly game: { readonly room: string; readonly night: number | null; readonly verdict: Verdict } | null;

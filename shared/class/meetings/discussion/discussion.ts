@@ -24,7 +24,7 @@ export interface Origin extends GameMoment {
   readonly similar: boolean;
 }
 
-export interface Subject {
+export interface DiscussedQuestion {
   readonly question: ClassQuestion;
   /** Null if the class has no game to discuss, or the instructor wrote the question. */
   readonly origin: Origin | null;
@@ -56,7 +56,7 @@ export interface GameFootage {
   readonly table?: WholeTable;
 }
 
-export interface Discussion extends Subject, GameFootage {
+export interface Discussion extends DiscussedQuestion, GameFootage {
   /** Counted from 1 over all meetings. */
   readonly number: number;
   readonly meeting: number;
@@ -85,4 +85,4 @@ export interface FilmView extends Pick<Origin, 'session' | 'seq' | 'seat'> {
 }
 
 /** A new question, or the number of one that was set aside. */
-export type SubjectToOpen = (Subject & GameFootage) | { readonly resume: number };
+export type QuestionToOpen = (DiscussedQuestion & GameFootage) | { readonly resume: number };

@@ -13,9 +13,9 @@ const MAX_DRAWS = 200;
 export function refutedBefore(
   outline: Outline,
   state: MeetingsState,
-  index = state.plan.at,
+  index = state.agenda.at,
 ): Misconception | undefined {
-  const earlier = state.plan.steps.slice(0, index);
+  const earlier = state.agenda.steps.slice(0, index);
   const at = earlier
     .map(traitsOf)
     .findLastIndex(({ hasPuzzle, votes, games }) => hasPuzzle || votes === 'shortlist' || games !== null);
@@ -24,7 +24,7 @@ export function refutedBefore(
 
 /** The concepts of the votes after later puzzles. An extra question now shouldn't give those puzzles away. */
 export function conceptsToCome(protocol: ClassProtocol, state: MeetingsState): readonly Concept[] {
-  const { steps, at } = state.plan;
+  const { steps, at } = state.agenda;
   return steps
     .flatMap((step, i) =>
       i > at && traitsOf(step).votes === 'shortlist' ? (refutedBefore(protocol.outline, state, i) ?? []) : [],

@@ -10,13 +10,13 @@ import {
   type QuestionSources,
 } from '#shared/learning/questions/question.ts';
 import { memo } from '../../base/collections.ts';
-import type { GameFilm, Origin, Subject } from './discussion.ts';
+import type { GameFilm, Origin, DiscussedQuestion } from './discussion.ts';
 import type { Student } from '../../base/people.ts';
 import { isOwn } from '../../base/questions.ts';
 import type { ClassProtocol, PlayedProtocol } from '../../base/protocol.ts';
 import type { CandidateMoment } from './candidate-moments.ts';
 
-export interface RankedSubject extends Subject {
+export interface RankedQuestion extends DiscussedQuestion {
   readonly upset: Failure['kind'] | null;
   /** How many students made a mistake on the same concept. */
   readonly erring: number;
@@ -37,7 +37,7 @@ function tierOf({ upset, what }: CandidateMoment): number {
 /** Gives each question its own seed, so that a shortlist's correct answers aren't all at the same option letter. */
 type Seeds = (name: string) => string;
 
-export interface MomentQuestion extends RankedSubject {
+export interface MomentQuestion extends RankedQuestion {
   readonly question: Question;
   readonly candidate: CandidateMoment;
 }
@@ -49,7 +49,7 @@ export interface MomentQuestion extends RankedSubject {
 export function pickBestMoments(
   protocol: ClassProtocol,
   tried: readonly MomentQuestion[],
-  earlier: readonly Subject[],
+  earlier: readonly DiscussedQuestion[],
   seedFor: Seeds,
 
   fewest = FEWEST_MOMENTS,
@@ -57,7 +57,7 @@ export function pickBestMoments(
   reserved: readonly Concept[] = [],
   /** The list begins with one moment on each of these. */
   leading: readonly Concept[] = [],
-): readonly [RankedSubject, ...RankedSubject[]] {
+): readonly [RankedQuestion, ...RankedQuestion[]] {
   const discussed = new Set(earlier.map(({ question }) => question.concept));
   const asked = new Set(earlier.flatMap(({ question }) => (isOwn(question) ? [] : gistOf(question))));
   const found = tried.filter(
@@ -66,7 +66,8 @@ export function pickBestMoments(
   );
 
   const list: MomentQuestion[] = [];
-  const isNewConcept = ({ question }: Subject) => list.every((one) => one.question.concept !== question.concept);
+  const isNewConcept = ({ question }: DiscussedQuestion) =>
+    list.every((one) => one.question.concept !== question.concept);
   const isNewRoom = ({ candidate }: MomentQuestion) =>
     list.every((one) => one.candidate.game.room !== candidate.game.room);
   const isMistake = ({ candidate }: MomentQuestion) => tierOf(candidate) > TIERS.correct;
@@ -104,7 +105,7 @@ export function pickBestMoments(
   fill(most, (one) => isMistake(one) && isNewRoom(one));
   fill(fewest, () => true);
 
-  const invented = (concept: Concept): RankedSubject => ({
+  const invented = (concept: Concept): RankedQuestion => ({
     question: generateQuestion([protocol], concept, seedFor(concept)),
     origin: null,
     upset: null,
@@ -122,7 +123,7 @@ export function pickBestMoments(
     .slice(0, Math.max(0, fewest - moments.length))
     .map(invented);
   // A protocol has at least one fallback.
-  return [...moments, ...generated] as [RankedSubject, ...RankedSubject[]];
+  return [...moments, ...generated] as [RankedQuestion, ...RankedQuestion[]];
 }
 
 /** Compares two lists of scores by the first that differs, highest first. */
@@ -134,7 +135,7 @@ function descending(a: readonly number[], b: readonly number[]): number {
 export function* momentQuestions(
   protocol: PlayedProtocol,
   candidates: readonly CandidateMoment[],
-  earlier: readonly Subject[],
+  earlier: readonly DiscussedQuestion[],
   seedFor: Seeds,
 ): Generator<MomentQuestion> {
   const erring = new Map<Concept, Set<Student>>();
@@ -161,26 +162,26 @@ export function* momentQuestions(
     .filter(({ candidate }) => count(kindOf(candidate)) <= TRIES);
   for (const { candidate } of toTry) {
     const { rule, upset = null } = candidate;
-    const subject = subjectOf(protocol, candidate, seedFor);
+    const discussed = discussedQuestionOf(protocol, candidate, seedFor);
     const students = rule === null ? 0 : (erring.get(conceptOfRule([protocol], rule))?.size ?? 0);
     // An imagined position is worth suggesting only for a student's mistake or a failure's cause.
-    if (subject === null || (subject.origin?.similar && tierOf(candidate) < TIERS.broken)) continue;
-    yield { ...subject, candidate, upset, erring: students };
+    if (discussed === null || (discussed.origin?.similar && tierOf(candidate) < TIERS.broken)) continue;
+    yield { ...discussed, candidate, upset, erring: students };
   }
 }
 
 /** The question on a move that the instructor has chosen. Null if there is none about that move. */
-export function subjectOfMove(
+export function questionOfMove(
   protocol: PlayedProtocol,
   candidate: CandidateMoment,
   seedFor: Seeds,
-): RankedSubject | null {
-  const subject = subjectOf(protocol, candidate, seedFor);
+): RankedQuestion | null {
+  const discussed = discussedQuestionOf(protocol, candidate, seedFor);
   const { upset = null, rule, student } = candidate;
-  return subject && { ...subject, upset, erring: Number(rule !== null && student !== null) };
+  return discussed && { ...discussed, upset, erring: Number(rule !== null && student !== null) };
 }
 
-/** Whether `subjectOfMove` finds a question. It doesn't depend on who made the move. */
+/** Whether `questionOfMove` finds a question. It doesn't depend on who made the move. */
 export function hasQuestion(
   protocol: QuestionSources[number] & Pick<PlayedProtocol, 'teaching'>,
   candidate: CandidateMoment,
@@ -196,7 +197,7 @@ function ruleToImagine({ what, rule, rainRule }: CandidateMoment): RuleId | unde
   return what === 'slow' ? undefined : (rule ?? rainRule);
 }
 
-function subjectOf(
+function discussedQuestionOf(
   protocol: PlayedProtocol,
   candidate: CandidateMoment,
   seedFor: Seeds,

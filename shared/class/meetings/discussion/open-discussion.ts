@@ -5,7 +5,7 @@ import {
   type Discussion,
   type DiscussionStage,
   type FilmView,
-  type Subject,
+  type DiscussedQuestion,
   type Tallies,
   type Votes,
   type VoteTally,
@@ -17,15 +17,15 @@ import type { ClassQuestion } from '../../base/questions.ts';
 import type { MeetingsState } from '../types.ts';
 
 /** A step with a concept has a shortlist too. */
-export function isDiscussStep({ plan }: MeetingsState): boolean {
-  const { votes } = currentTraits(plan);
+export function isDiscussStep({ agenda }: MeetingsState): boolean {
+  const { votes } = currentTraits(agenda);
   return votes === 'shortlist' || votes === 'concept';
 }
 
-export const isVotingStep = ({ plan }: MeetingsState): boolean => currentTraits(plan).votes !== null;
+export const isVotingStep = ({ agenda }: MeetingsState): boolean => currentTraits(agenda).votes !== null;
 
-export function discussionsOfMeeting({ discussions, meeting }: MeetingsState): readonly Discussion[] {
-  return discussions.filter((discussion) => discussion.meeting === meeting);
+export function discussionsOfMeeting({ discussions, sitting }: MeetingsState): readonly Discussion[] {
+  return discussions.filter((discussion) => discussion.meeting === sitting);
 }
 
 const TALLIES = memo<VoteTally>();
@@ -60,7 +60,7 @@ export function talliesIn(state: MeetingsState): ReadonlyMap<number, Tallies> {
 
 /** The questions that have been opened at the current step. They are there again, with their votes, when the class returns. */
 export function discussionsOfStep(state: MeetingsState): readonly Discussion[] {
-  const id = stepId(state.plan);
+  const id = stepId(state.agenda);
   return isVotingStep(state) ? discussionsOfMeeting(state).filter(({ step }) => step === id) : [];
 }
 
@@ -81,14 +81,12 @@ export function stageBefore({ stage, skipped }: Discussion): DiscussionStage | n
   return stage === 'revealed' && skipped === true ? 'first-vote' : (STAGES[STAGES.indexOf(stage) - 1] ?? null);
 }
 
-export function filmView({ played }: MeetingsState, { film, origin, stage, shot = null }: Discussion): FilmView | null {
+export function filmView({ games }: MeetingsState, { film, origin, stage, shot = null }: Discussion): FilmView | null {
   const shots = stage === 'first-vote' ? film?.before : stage === 'revealed' ? film?.after : undefined;
   if (shots === undefined || origin === null) return null;
   const { session, seq, seat } = origin;
   const stored = splitInstanceId(session).game;
-  return played.findLast((game) => game.session === stored)?.gone === false
-    ? { session, seq, seat, shots, shot }
-    : null;
+  return games.findLast((game) => game.session === stored)?.gone === false ? { session, seq, seat, shots, shot } : null;
 }
 
 /** The class is watching the film that leads up to the question, so the phones don't offer the vote yet. */
@@ -100,8 +98,8 @@ export function stageAfter(stage: DiscussionStage): DiscussionStage | null {
   return STAGES[STAGES.indexOf(stage) + 1] ?? null;
 }
 
-export function highlightedMoment({ highlight, meeting, plan }: MeetingsState): string | null {
-  return highlight?.meeting === meeting && highlight.step === stepId(plan) ? highlight.moment : null;
+export function highlightedMoment({ highlight, sitting, agenda }: MeetingsState): string | null {
+  return highlight?.meeting === sitting && highlight.step === stepId(agenda) ? highlight.moment : null;
 }
 
 export function votingRoundOf(stage: DiscussionStage): 'first' | 'second' | null {
@@ -112,6 +110,6 @@ export const isSameMoment = (one: GameMoment, other: GameMoment): boolean =>
   one.session === other.session && one.seq === other.seq && one.seat === other.seat;
 
 /** Identifies a moment. The id stays the same when the shortlist is computed again. */
-export function momentId({ question, origin }: Subject): string {
+export function momentId({ question, origin }: DiscussedQuestion): string {
   return origin === null ? `generated ${question.concept}` : `${origin.session} ${origin.seq} ${origin.seat}`;
 }

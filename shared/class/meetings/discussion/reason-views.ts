@@ -7,7 +7,7 @@ import type { MeetingsState } from '../types.ts';
 /** The open question, if it takes reasons. The instructor's choice for that question overrides the step's. */
 export function discussionWithReasons(state: MeetingsState): Discussion | null {
   const discussion = currentDiscussion(state);
-  const step = state.plan.steps[state.plan.at];
+  const step = state.agenda.steps[state.agenda.at];
   return (discussion?.takesReasons ?? (step !== undefined && 'reasons' in step)) ? discussion : null;
 }
 

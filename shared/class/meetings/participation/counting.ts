@@ -36,16 +36,16 @@ export function countingStatusOf(
   current: OpenActivity | null,
   now: number,
 ): CountingStatus | null {
-  const counted = state.term.counted?.[state.meeting];
+  const counted = state.term.counted?.[state.sitting];
   if (counted === undefined || current === null) return null;
   const { activity, since } = current;
   const decided = counted[activity];
   const known = {
     activity,
     ...(activity === 'ticket' && decided === undefined && { marksFinishers: true as const }),
-    ...(currentTraits(state.plan).ticket === 'finishing' && { isPast: true as const }),
+    ...(currentTraits(state.agenda).ticket === 'finishing' && { isPast: true as const }),
   };
-  if (decided !== undefined || since === null || state.students.size === 0)
+  if (decided !== undefined || since === null || state.present.size === 0)
     return { ...known, counts: decided ?? false, countsIn: null };
   const left = SHORTEST_ACTIVITY_MS - timeSince(state, since, now);
   return { ...known, counts: left <= 0, countsIn: left > 0 ? left : null };
@@ -56,12 +56,12 @@ export function countingStatusOf(
  * to be marked makes them count unless it was cut short, so a game that is still running is expected to.
  */
 export function gamesCountingStatus(state: MeetingsState): CountingStatus | null {
-  const { term, meeting, played, marking, turnout = [] } = state;
-  const counted = term.counted?.[meeting];
+  const { term, sitting, games, gradebook, turnout = [] } = state;
+  const counted = term.counted?.[sitting];
   if (counted === undefined) return null;
-  const isPending = played.some(({ session, activity }) => {
-    const game = marking.games.get(session);
-    return activity === undefined && game?.marked === false && scopeKey(game.scope) === scopeKey({ meeting });
+  const isPending = games.some(({ session, activity }) => {
+    const game = gradebook.games.get(session);
+    return activity === undefined && game?.marked === false && scopeKey(game.scope) === scopeKey({ meeting: sitting });
   });
   const hasGames = isPending || counted.game !== undefined || turnout.some(({ activity }) => isGame(activity));
   return hasGames ? { activity: 'game', counts: counted.game ?? isPending, countsIn: null } : null;
@@ -82,10 +82,10 @@ export function closeActivity(
   if (current === null || counting === null) return anybodyTookPart ? offers : [];
   const { activity, counts } = counting;
   // Briefly revisiting a step must not count against students who arrived after its first visit.
-  const isPassing = state.closed?.has(activity) === true && !hasLastedEnough(state, current, now);
+  const isPassing = state.closedActivities?.has(activity) === true && !hasLastedEnough(state, current, now);
   return [
     ...(isPassing ? [] : [{ type: 'activity-closed', activity, who } as const]),
-    ...(counts ? [{ type: 'activity-counted', meeting: state.meeting, activity, on: true } as const, ...offers] : []),
+    ...(counts ? [{ type: 'activity-counted', meeting: state.sitting, activity, on: true } as const, ...offers] : []),
   ];
 }
 
@@ -94,9 +94,9 @@ export function hasLastedEnough(state: MeetingsState, { since }: Pick<OpenActivi
 }
 
 export function offerActivity(
-  { meeting }: MeetingsState,
+  { sitting }: MeetingsState,
   activity: Activity,
   who: readonly Student[],
 ): readonly MeetingsEvent[] {
-  return [{ type: 'participated', scope: { meeting }, who, activity, done: false }];
+  return [{ type: 'participated', scope: { meeting: sitting }, who, activity, done: false }];
 }

@@ -6,18 +6,18 @@ import { isGradedByTicket, sittingOf, sittingsOf, sittingScheme } from '../sitti
 import type { MeetingsState, MeetingsEvent } from '../types.ts';
 
 /** Switches an older class to grading by exit ticket. A meeting that has already begun keeps the rule that it began under. */
-export function adoptTickets(state: MeetingsState, from = state.meeting): readonly MeetingsEvent[] {
-  const { term, meeting, portfolio } = state;
+export function adoptTickets(state: MeetingsState, from = state.sitting): readonly MeetingsEvent[] {
+  const { term, sitting, portfolio } = state;
   if (term.ticketsFrom !== null) return [];
-  const scope = { meeting };
+  const scope = { meeting: sitting };
   const hasGames = hasLegacyGrades(state, scope) || sessionsIn(state, scope).length > 0;
   const hasBegun = term.began !== null || hasGames || workIn(portfolio, scope).size > 0;
-  return from === meeting && hasBegun ? [] : [{ type: 'tickets-graded', from }];
+  return from === sitting && hasBegun ? [] : [{ type: 'tickets-graded', from }];
 }
 
 /** Lets the instructor decide which activities count. In a stored sitting without this event, any with a participant counts. */
 export function beginCounting(state: MeetingsState): readonly MeetingsEvent[] {
-  return hasSittingBegun(state) || !isGradedByTicket(state, state.meeting) ? [] : [{ type: 'counting-begun' }];
+  return hasSittingBegun(state) || !isGradedByTicket(state, state.sitting) ? [] : [{ type: 'counting-begun' }];
 }
 
 /** The current meeting's marking scheme once a step is taken. A meeting that any section has begun keeps its scheme. */

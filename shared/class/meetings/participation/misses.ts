@@ -39,17 +39,17 @@ export function withMisses(
 
 /** The event that flags a miss as `late` after an answer was refused. Null if there is no such miss, or it is already flagged. */
 export function lateMissEvent(
-  { portfolio, meeting }: MeetingsState,
+  { portfolio, sitting }: MeetingsState,
   student: Student,
   answer: StudentCommand,
 ): ParticipatedEvent | null {
-  const { misses = {} } = workIn(portfolio, { meeting }).get(student) ?? {};
+  const { misses = {} } = workIn(portfolio, { meeting: sitting }).get(student) ?? {};
   const activity = ACTIVITY_RULES.flatMap((rules) => rules.answeredBy(answer)).find((one) => one in misses);
   const miss = activity && misses[activity];
   if (activity === undefined || miss === undefined || miss.late) return null;
   return {
     type: 'participated',
-    scope: { meeting },
+    scope: { meeting: sitting },
     who: [student],
     activity,
     done: false,

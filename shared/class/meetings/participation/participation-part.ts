@@ -15,15 +15,15 @@ export const participationPart: MeetingsPart<ParticipationDeclaration> = {
   state: {},
   commands: {
     'count-activity'(state, { activity: named, on }, { protocol: { outline }, now }) {
-      const { meeting, term, plan, closed = [] } = state;
+      const { sitting, term, agenda, closedActivities = [] } = state;
       const current = named === 'game' ? gamesCountingStatus(state) : countingAt(state, now);
       const isOpen = current?.activity === named && !current.isPast;
-      const earlier = isOpen ? undefined : [...closed].find(([one]) => one === named && !isGame(one));
+      const earlier = isOpen ? undefined : [...closedActivities].find(([one]) => one === named && !isGame(one));
       const activity = earlier?.[0] ?? current?.activity;
       if (activity !== named) return refuse('changed-meanwhile');
-      if (term.counted?.[meeting]?.[activity] === on) return done();
-      const counted = { type: 'activity-counted', meeting, activity, on } as const;
-      const who = earlier?.[1] ?? rulesOf(plan.steps[plan.at]).activity?.expected(state) ?? [];
+      if (term.counted?.[sitting]?.[activity] === on) return done();
+      const counted = { type: 'activity-counted', meeting: sitting, activity, on } as const;
+      const who = earlier?.[1] ?? rulesOf(agenda.steps[agenda.at]).activity?.expected(state) ?? [];
       // For games, `turnout` already records who missed them.
       if (!on || who.length === 0 || hasTurnout(activity)) return done(counted);
       const isLeftTicket = earlier !== undefined && activity === 'ticket';
@@ -34,17 +34,17 @@ export const participationPart: MeetingsPart<ParticipationDeclaration> = {
     },
   },
   events: {
-    'activity-closed'({ closed }, { activity, who }) {
-      const expected = new Set([...(closed?.get(activity) ?? []), ...who]);
-      return { closed: new Map(closed).set(activity, [...expected]) };
+    'activity-closed'({ closedActivities }, { activity, who }) {
+      const expected = new Set([...(closedActivities?.get(activity) ?? []), ...who]);
+      return { closedActivities: new Map(closedActivities).set(activity, [...expected]) };
     },
-    'counting-begun': ({ term, meeting }) => ({ term: { ...term, counted: { ...term.counted, [meeting]: {} } } }),
+    'counting-begun': ({ term, sitting }) => ({ term: { ...term, counted: { ...term.counted, [sitting]: {} } } }),
     'scheme-set'(state, { scheme }) {
       const schemes = { ...state.term.schemes, [sittingOf(state).meeting]: scheme ? { scheme } : {} };
       return { term: { ...state.term, schemes } };
     },
     'tickets-graded': ({ term }, { from }) => ({ term: { ...term, ticketsFrom: from } }),
-    'activity-counted'({ term, portfolio, marking, turnout = [] }, event) {
+    'activity-counted'({ term, portfolio, gradebook, turnout = [] }, event) {
       const { meeting, activity, on } = event;
       const counted = { ...term.counted, [meeting]: { ...term.counted?.[meeting], [activity]: on } };
       const kept = turnout.filter(
@@ -52,33 +52,33 @@ export const participationPart: MeetingsPart<ParticipationDeclaration> = {
       );
       return {
         portfolio: on ? kept.reduce(evolvePortfolio, portfolio) : withoutActivity(portfolio, event),
-        marking: withChangeCounted(marking),
+        gradebook: withChangeCounted(gradebook),
         term: { ...term, counted },
       };
     },
     participated(state, event) {
-      const { portfolio, marking, turnout = [], deleted, meeting } = state;
+      const { portfolio, gradebook, turnout = [], deleted, sitting } = state;
       // A game may end after one of its players was deleted.
       if (event.who.every((who) => deleted.has(who))) return {};
       const isTurnout = hasTurnout(event.activity);
-      const isCurrent = scopeKey(event.scope) === scopeKey({ meeting });
+      const isCurrent = scopeKey(event.scope) === scopeKey({ meeting: sitting });
       return {
         ...(isTurnout && isCurrent && { turnout: [...turnout, event] }),
         portfolio: isTurnout && !isParticipationMarked(state, event) ? portfolio : evolvePortfolio(portfolio, event),
-        marking: withChangeCounted(marking),
+        gradebook: withChangeCounted(gradebook),
       };
     },
   },
   follows: {
-    stepped: (_, { afresh }) => (afresh ? { closed: undefined } : {}),
+    stepped: (_, { afresh }) => (afresh ? { closedActivities: undefined } : {}),
     'meeting-ended': (state) => ({
       portfolio: fullPortfolio({ ...state, portfolio: withMissedWork(state) }),
       turnout: undefined,
-      closed: undefined,
+      closedActivities: undefined,
     }),
-    deleted: ({ turnout, closed }, { who }) => ({
+    deleted: ({ turnout, closedActivities }, { who }) => ({
       turnout: turnout?.filter((one) => !one.who.some((other) => who.includes(other))),
-      closed: closed && mapped(closed, (all) => all.filter((one) => !who.includes(one))),
+      closedActivities: closedActivities && mapped(closedActivities, (all) => all.filter((one) => !who.includes(one))),
     }),
   },
 };

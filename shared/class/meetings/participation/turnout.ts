@@ -20,9 +20,9 @@ import { sittingScheme } from '../sittings.ts';
 import type { MeetingsState } from '../types.ts';
 
 /** Null unless the games of this step count as one activity. By default, it is the step whose games are running. */
-export function playActivity(plan: Agenda, at = gamesAt(plan)): Activity | null {
-  const step = agendaStepAt(plan, at);
-  return traitsOf(step).games === 'battles' || (step && 'optional' in step) ? `play ${stepId(plan, at)}` : null;
+export function playActivity(agenda: Agenda, at = gamesAt(agenda)): Activity | null {
+  const step = agendaStepAt(agenda, at);
+  return traitsOf(step).games === 'battles' || (step && 'optional' in step) ? `play ${stepId(agenda, at)}` : null;
 }
 
 const isPlayActivity = (activity: Activity): boolean => activity.startsWith('play ');
@@ -62,12 +62,12 @@ export function withoutActivity(portfolio: Portfolio, { meeting, activity }: Act
  * only looks in at the wrap-up stays without marks.
  */
 export function markedWork(state: MeetingsState, scope: Scope, who: string): Work {
-  const { portfolio, meeting, term, closed = [] } = state;
+  const { portfolio, sitting, term, closedActivities = [] } = state;
   const work = workIn(portfolio, scope).get(who) ?? NO_WORK;
-  const isCurrent = scopeKey(scope) === scopeKey({ meeting });
+  const isCurrent = scopeKey(scope) === scopeKey({ meeting: sitting });
   if (!isCurrent || !sittingScheme(state).scheme || Object.keys(work.activities).length === 0) return work;
-  const missed = [...closed].flatMap(([activity, expected]) => {
-    const counts = term.counted?.[meeting]?.[countedAs(activity)] === true;
+  const missed = [...closedActivities].flatMap(([activity, expected]) => {
+    const counts = term.counted?.[sitting]?.[countedAs(activity)] === true;
     return counts && !(activity in work.activities) && !expected.includes(who) ? [[activity, false] as const] : [];
   });
   return missed.length === 0 ? work : { ...work, activities: { ...Object.fromEntries(missed), ...work.activities } };
@@ -75,7 +75,7 @@ export function markedWork(state: MeetingsState, scope: Scope, who: string): Wor
 
 /** Files what each student has missed in the current sitting with their other work. */
 export function withMissedWork(state: MeetingsState): Portfolio {
-  const scope = { meeting: state.meeting };
+  const scope = { meeting: state.sitting };
   if (!sittingScheme(state).scheme) return state.portfolio;
   const everyone = [...workIn(state.portfolio, scope).keys()].map(
     (who) => [who, markedWork(state, scope, who)] as const,

@@ -9,7 +9,7 @@ export interface ParticipationDeclaration {
     /** Who took part in this sitting's games. The portfolio has these only while their activity counts. */
     readonly turnout?: readonly ParticipatedEvent[] | undefined;
     /** The activities that this sitting has left, each with the students who were expected at it. */
-    readonly closed?: ReadonlyMap<Activity, readonly Student[]> | undefined;
+    readonly closedActivities?: ReadonlyMap<Activity, readonly Student[]> | undefined;
   };
   /** Says whether the current activity counts, or an earlier one of this sitting. */
   commands: { readonly type: 'count-activity'; readonly activity: string; readonly on: boolean };

@@ -8,16 +8,16 @@ import type { MeetingsPart, PollsDeclaration, MeetingsState } from '../types.ts'
 export const pollsPart: MeetingsPart<PollsDeclaration> = {
   state: {},
   events: {
-    frozen({ asks = [], students }, { rooms, truths, moments = {} }) {
-      const asked = [...students].flatMap(([student, { place }]) =>
+    frozen({ polls = [], present }, { rooms, truths, moments = {} }) {
+      const asked = [...present].flatMap(([student, { place }]) =>
         place !== null && rooms.includes(place.room) ? [[student, place] as const] : [],
       );
-      return { asks: [...asks, { truths, moments, asked: new Map(asked), guesses: new Map(), on: true }] };
+      return { polls: [...polls, { truths, moments, asked: new Map(asked), guesses: new Map(), on: true }] };
     },
     guessed: (state, event) =>
       withPoll(state, event.ask, ({ guesses, asked, truths }) => {
         const { student, guess } = event;
-        const place = state.students.get(student)?.place ?? null;
+        const place = state.present.get(student)?.place ?? null;
         const truth = truths[place?.room ?? ''];
         if (place === null || truth === undefined) return {};
         const grades = event.grades ?? legacyGrades(guess, truth, place.seat);
@@ -28,17 +28,17 @@ export const pollsPart: MeetingsPart<PollsDeclaration> = {
     thawed: (state, { ask }) => withPoll(state, ask, () => ({ on: false })),
   },
   follows: {
-    'meeting-ended': ({ asks }) => (asks ? { asks: [] } : {}),
-    deleted: ({ asks }, { who }) => (asks ? { asks: asks.map((poll) => withoutStudents(poll, who)) } : {}),
+    'meeting-ended': ({ polls }) => (polls ? { polls: [] } : {}),
+    deleted: ({ polls }, { who }) => (polls ? { polls: polls.map((poll) => withoutStudents(poll, who)) } : {}),
   },
 };
 
 function withPoll(
-  { asks = [] }: MeetingsState,
+  { polls = [] }: MeetingsState,
   number: number,
   change: (poll: Poll) => Partial<Poll>,
 ): PollsDeclaration['state'] {
-  return { asks: asks.map((poll, i) => (i + 1 === number ? { ...poll, ...change(poll) } : poll)) };
+  return { polls: polls.map((poll, i) => (i + 1 === number ? { ...poll, ...change(poll) } : poll)) };
 }
 
 function withoutStudents(poll: Poll, who: readonly Student[]): Poll {

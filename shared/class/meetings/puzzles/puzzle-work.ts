@@ -7,7 +7,7 @@ import { protocolOfSitting, sittingOf } from '../sittings.ts';
 import type { MeetingsState } from '../types.ts';
 
 /** Unless a step names one, each meeting on a protocol has that protocol's next puzzle. */
-export function defaultPuzzle(outline: Outline, state: MeetingsState, sitting = state.meeting): PuzzleId | undefined {
+export function defaultPuzzle(outline: Outline, state: MeetingsState, sitting = state.sitting): PuzzleId | undefined {
   const puzzles = classPuzzlesOf(outline);
   const before = state.term.ended.slice(0, sitting - 1);
   const subjects = new Map(before.map((one, i) => [sittingOf(state, i + 1).meeting, protocolIdOf(one)]));
@@ -17,8 +17,8 @@ export function defaultPuzzle(outline: Outline, state: MeetingsState, sitting = 
   return puzzles[earlier.length % puzzles.length];
 }
 
-export function stepPuzzleOf(outline: Outline, state: MeetingsState, at = state.plan.at): PuzzleId {
-  const puzzle = namedPuzzle({ ...state.plan, at }) ?? defaultPuzzle(outline, state);
+export function stepPuzzleOf(outline: Outline, state: MeetingsState, at = state.agenda.at): PuzzleId {
+  const puzzle = namedPuzzle({ ...state.agenda, at }) ?? defaultPuzzle(outline, state);
   if (puzzle === undefined) throw new RangeError(`${outline.id} has no puzzle for a warm-up`);
   return puzzle;
 }

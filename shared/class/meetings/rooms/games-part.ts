@@ -8,7 +8,7 @@ import type { GamesDeclaration } from './types.ts';
 const LISTED_GONE = 100;
 
 export const gamesPart: MeetingsPart<GamesDeclaration> = {
-  state: { played: [], expired: new Map(), keepDays: null },
+  state: { games: [], expired: new Map(), keepDays: null },
   commands: { keep: ({ keepDays }, { days }) => (keepDays === days ? done() : done({ type: 'kept', days })) },
   internalCommands: {
     erase(state, { session, due }) {
@@ -19,22 +19,22 @@ export const gamesPart: MeetingsPart<GamesDeclaration> = {
   events: {
     kept: (_, { days }) => ({ keepDays: days }),
     erased(state, event) {
-      const index = state.played.findIndex(({ session }) => session === event.session);
-      const game = state.played[index];
+      const index = state.games.findIndex(({ session }) => session === event.session);
+      const game = state.games[index];
       if (game === undefined) return {};
-      if (event.due) return { played: state.played.with(index, { ...game, gone: true }) };
+      if (event.due) return { games: state.games.with(index, { ...game, gone: true }) };
       // A game that is deleted by hand vanishes from the list.
-      return { played: state.played.toSpliced(index, 1) };
+      return { games: state.games.toSpliced(index, 1) };
     },
   },
   follows: {
     /** Drops old deleted games, as every dashboard is sent the list. An earlier release's games stay, as they decide its grades. */
     'meeting-ended'(state) {
-      const gone = state.played.filter(({ session, gone }) => gone && state.marking.games.has(session));
+      const gone = state.games.filter(({ session, gone }) => gone && state.gradebook.games.has(session));
       const old = new Map(gone.slice(0, -LISTED_GONE).map(({ session, room }) => [session, room]));
       if (old.size === 0) return {};
-      const played = state.played.filter(({ session }) => !old.has(session));
-      return { played, expired: new Map([...state.expired, ...old]) };
+      const games = state.games.filter(({ session }) => !old.has(session));
+      return { games, expired: new Map([...state.expired, ...old]) };
     },
   },
 };

@@ -15,15 +15,15 @@ export const FOR_GOOD = 36_500;
 /** The values of `keep`. */
 export const KEEP_DAYS = [...DELETING_DAYS, 90, 365] as const;
 
-export function findClassGame({ played }: MeetingsState, session: string): ClassGameEntry | null {
-  return played.find((one) => one.session === session && !one.gone) ?? null;
+export function findClassGame({ games }: MeetingsState, session: string): ClassGameEntry | null {
+  return games.find((one) => one.session === session && !one.gone) ?? null;
 }
 
 /** Whether an earlier release has graded games of this scope. Its rule then continues to give the scope's grade. */
-export function hasLegacyGrades({ played, marking, term }: MeetingsState, scope: Scope): boolean {
+export function hasLegacyGrades({ games, gradebook, term }: MeetingsState, scope: Scope): boolean {
   if ('meeting' in scope && (scope.meeting > 1 || term.legacyGrades !== null)) return scope.meeting === 1;
   const wanted = 'assignment' in scope ? scope.assignment : undefined;
-  return played.some(({ session, assignment }) => assignment === wanted && !marking.games.has(session));
+  return games.some(({ session, assignment }) => assignment === wanted && !gradebook.games.has(session));
 }
 
 /** Whether an earlier release's grades for the first meeting are not stored yet, and so still depend on its games. */
@@ -36,19 +36,19 @@ export function scopeOfGame({ games }: GradebookState, { session, assignment }: 
   return games.get(session)?.scope ?? (assignment === undefined ? { meeting: 1 } : { assignment });
 }
 
-export function sessionsIn({ played, marking }: MeetingsState, scope: Scope): readonly string[] {
+export function sessionsIn({ games, gradebook }: MeetingsState, scope: Scope): readonly string[] {
   const key = scopeKey(scope);
-  return played.flatMap((game) => (scopeKey(scopeOfGame(marking, game)) === key && !game.gone ? [game.session] : []));
+  return games.flatMap((game) => (scopeKey(scopeOfGame(gradebook, game)) === key && !game.gone ? [game.session] : []));
 }
 
 export function hasSittingBegun(state: MeetingsState): boolean {
-  return state.plan.since !== null || sessionsIn(state, { meeting: state.meeting }).length > 0;
+  return state.agenda.since !== null || sessionsIn(state, { meeting: state.sitting }).length > 0;
 }
 
 /** What the rooms play at the moment: the meeting's protocol or, in a `missions` step, its campaign. */
 export function outlineInPlay(protocols: Outlined, state: MeetingsState): Outline {
   const { outline } = protocolIn(protocols, state.settings.room);
-  return gameKindIn(state.plan) === 'nights' && state.plan.roads !== undefined
+  return gameKindIn(state.agenda) === 'nights' && state.agenda.roads !== undefined
     ? campaignOutline(protocols, outline)
     : outline;
 }

@@ -41,15 +41,15 @@ export const roomsPart: MeetingsPart<RoomsDeclaration> = {
   },
   events: {
     /** Students on the seats of removed armies go back to waiting. */
-    settled({ students }, { settings }, protocols) {
+    settled({ present }, { settings }, protocols) {
       const { outline } = protocolIn(protocols, settings.room);
       const isGone = ({ room, seat }: SeatPlace): boolean =>
-        seat !== null && !seatsIn(outline, settings.room, students.values(), room).includes(seat);
-      return { settings, students: unseated(students, isGone) };
+        seat !== null && !seatsIn(outline, settings.room, present.values(), room).includes(seat);
+      return { settings, present: unseated(present, isGone) };
     },
     roomed: ({ rooms }, { room }) => ({ rooms: [...rooms, room] }),
-    unroomed: ({ students, rooms }, { room }) => ({
-      students: unseated(students, (place) => place.room === room),
+    unroomed: ({ present, rooms }, { room }) => ({
+      present: unseated(present, (place) => place.room === room),
       rooms: rooms.filter((one) => one !== room),
     }),
     enrolled(state, event) {
@@ -63,10 +63,7 @@ export const roomsPart: MeetingsPart<RoomsDeclaration> = {
   },
 };
 
-function unseated(
-  students: MeetingsState['students'],
-  isGone: (place: SeatPlace) => boolean,
-): MeetingsState['students'] {
+function unseated(students: MeetingsState['present'], isGone: (place: SeatPlace) => boolean): MeetingsState['present'] {
   return mapped(students, (one) => (one.place && isGone(one.place) ? { token: one.token, place: null } : one));
 }
 
@@ -75,7 +72,7 @@ function settle(
   state: MeetingsState,
   settings: ClassSettings,
   { protocols, playing }: MeetingsContext,
-  steps = state.plan.steps,
+  steps = state.agenda.steps,
 ): MeetingsDecision {
   const next = findProtocol(selectableProtocols(protocols), settings.room);
   if (next === undefined) return refuse('not-offered');

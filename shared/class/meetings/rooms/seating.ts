@@ -157,11 +157,11 @@ interface Places {
 
 const PLACES = memo<Places>();
 
-export function placesOf({ students }: Pick<MeetingsState, 'students'>): Places {
-  return PLACES([students], () => {
+export function placesOf({ present }: Pick<MeetingsState, 'present'>): Places {
+  return PLACES([present], () => {
     const byRoom = new Map<string, readonly Seated[]>();
     let waiting = 0;
-    for (const [student, { token, place }] of students) {
+    for (const [student, { token, place }] of present) {
       if (place === null) waiting += 1;
       else byRoom.set(place.room, [...(byRoom.get(place.room) ?? []), { student, token, place }]);
     }
@@ -185,12 +185,12 @@ export function botSeatsIn(outline: Outline, state: MeetingsState, room: string)
 }
 
 /** The partners and watchers who have no seat only because none was free, with their rooms. */
-export function leftOver({ students }: MeetingsState): readonly { readonly student: Student; readonly room: string }[] {
-  return [...students].flatMap(([student, { place, byHand }]) =>
+export function leftOver({ present }: MeetingsState): readonly { readonly student: Student; readonly room: string }[] {
+  return [...present].flatMap(([student, { place, byHand }]) =>
     place !== null && isOnlooker(place) && !byHand ? [{ student, room: place.room }] : [],
   );
 }
 
-export function waitingIn({ students }: MeetingsState): readonly Student[] {
-  return [...students].filter(([, { place }]) => place === null).map(([student]) => student);
+export function waitingIn({ present }: MeetingsState): readonly Student[] {
+  return [...present].filter(([, { place }]) => place === null).map(([student]) => student);
 }

@@ -43,7 +43,7 @@ export function roomsToSeat(outline: Outline, state: MeetingsState, all: boolean
 
 /** Whether seating only readmits the students who were sent to wait. A step of battles then seats them by itself. */
 function returnsToBattles(state: MeetingsState, all: boolean): boolean {
-  return !all && gameKindIn(state.plan) === 'battles' && endWaiting(state).length > 0;
+  return !all && gameKindIn(state.agenda) === 'battles' && endWaiting(state).length > 0;
 }
 
 function seatingRules(outline: Outline, { settings: { room, leftovers } }: MeetingsState): SeatingRules {
@@ -55,7 +55,7 @@ function seatingRules(outline: Outline, { settings: { room, leftovers } }: Meeti
 }
 
 const toSeat = (state: MeetingsState, all: boolean): readonly Student[] =>
-  all ? [...state.students.keys()] : waitingIn(state);
+  all ? [...state.present.keys()] : waitingIn(state);
 
 /** The existing rooms with their free seats. Empty if all students are seated again. */
 function boardsOf(outline: Outline, state: MeetingsState, all: boolean): readonly RoomVacancies[] {
@@ -126,23 +126,23 @@ function companies(
 
 function against(
   outline: Outline,
-  { rooms, students, settings }: MeetingsState,
+  { rooms, present, settings }: MeetingsState,
   student: Student,
   place: SeatPlace,
 ): ClassRefusal | null {
   if (!rooms.includes(place.room)) return 'not-in-class';
   if (place.role === 'red' && outline.noRedSeat) return 'no-such-seat';
-  if (place.seat === null) return againstSeatless(students, student, place);
-  const seats = seatsIn(outline, settings.room, students.values(), place.room);
+  if (place.seat === null) return againstSeatless(present, student, place);
+  const seats = seatsIn(outline, settings.room, present.values(), place.room);
   if (place.role === 'watcher' || place.role === 'red' || !seats.includes(place.seat)) return 'no-such-seat';
-  const others = [...students].filter(([other, { place: theirs }]) => other !== student && isSameSeat(theirs, place));
+  const others = [...present].filter(([other, { place: theirs }]) => other !== student && isSameSeat(theirs, place));
   const first = others.some(([, { place: theirs }]) => theirs?.role === 'player');
   if (place.role === 'player') return first ? 'place-taken' : null;
   return first ? null : 'nobody-to-pair';
 }
 
 function againstSeatless(
-  students: MeetingsState['students'],
+  students: MeetingsState['present'],
   student: Student,
   { role, room }: SeatPlace,
 ): ClassRefusal | null {
@@ -160,7 +160,7 @@ export function move(
   student: Student,
   place: SeatPlace | null,
 ): MeetingsDecision {
-  if (!state.students.has(student)) return refuse('unknown-student');
+  if (!state.present.has(student)) return refuse('unknown-student');
   const reason = place === null ? null : against(outline, state, student, place);
   if (reason !== null) return refuse(reason);
   return done(...promoted(state, student, place), { type: 'placed', student, place });
@@ -172,8 +172,8 @@ export function placedByHand(student: Student, place: SeatPlace | null): Meeting
 }
 
 /** Releases the students whom the instructor sent to the waiting room. They stay there only for the rest of the step. */
-export function endWaiting({ students }: MeetingsState): readonly MeetingsEvent[] {
-  return [...students].flatMap(([student, { place, byHand }]) =>
+export function endWaiting({ present }: MeetingsState): readonly MeetingsEvent[] {
+  return [...present].flatMap(([student, { place, byHand }]) =>
     place === null && byHand ? { type: 'placed', student, place } : [],
   );
 }
@@ -188,9 +188,9 @@ export function moveByHand(
   return decision.ok ? done(...promoted(state, student, place), placedByHand(student, place)) : decision;
 }
 
-export function swapStudents({ students }: MeetingsState, [one, other]: readonly [Student, Student]): MeetingsDecision {
-  const a = students.get(one);
-  const b = students.get(other);
+export function swapStudents({ present }: MeetingsState, [one, other]: readonly [Student, Student]): MeetingsDecision {
+  const a = present.get(one);
+  const b = present.get(other);
   if (!a || !b) return refuse('unknown-student');
   // Swapping two students who merely lack seats isn't `byHand`, which would keep them out of the game.
   const moved = (student: Student, from: EnrolledStudent, { place }: EnrolledStudent): MeetingsEvent =>
@@ -205,7 +205,7 @@ export function swapStudents({ students }: MeetingsState, [one, other]: readonly
  * `rotates`, everybody keeps their seat.
  */
 export function nextRoundIfPlayed(outline: Outline, state: MeetingsState, rotates = false): readonly MeetingsEvent[] {
-  const isPlayed = state.played.some(({ round, assignment }) => round === state.round && assignment === undefined);
+  const isPlayed = state.games.some(({ round, assignment }) => round === state.round && assignment === undefined);
   if (!isPlayed) return [];
   const { room: settings } = state.settings;
   const moves = state.rooms.flatMap((room) => {

@@ -44,8 +44,8 @@ export interface RoomsDeclaration {
 
 export interface GamesDeclaration {
   state: {
-    readonly played: readonly ClassGameEntry[];
-    /** The rooms of deleted games that are too old to be listed in `played`, by session. */
+    readonly games: readonly ClassGameEntry[];
+    /** The rooms of deleted games that are too old to be listed in `games`, by session. */
     readonly expired: ReadonlyMap<string, string>;
     /** The instructor's choice of how many days to keep games. `gameDays` says what it means. */
     readonly keepDays: number | null;

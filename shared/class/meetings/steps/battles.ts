@@ -38,9 +38,9 @@ export const battlesStepRules: StepRules<BattlesStep> = {
   activity: playActivityRules,
   games: {
     // The story and the red army are written for the usual armies, and an earlier step may have had others.
-    prepare: ({ settings, students }, _step, { protocol: { outline } }) => [
+    prepare: ({ settings, present }, _step, { protocol: { outline } }) => [
       { type: 'settled', settings: { ...settings, room: defaultSettings(outline) } },
-      ...[...students].flatMap(([student, { place }]) => (place?.role === 'red' ? placed(student, null) : [])),
+      ...[...present].flatMap(([student, { place }]) => (place?.role === 'red' ? placed(student, null) : [])),
     ],
     // Who is connected matters, so the host seats everybody afterwards, as it does latecomers: see `seatWaiting`.
     seats: () => false,
@@ -58,22 +58,22 @@ export const battlesStepRules: StepRules<BattlesStep> = {
 };
 
 /** Whether the class is at a step of battles, and this room may start its next one. */
-export function startsBattles({ plan }: MeetingsState, room: string): boolean {
-  return gameKindIn(plan) === 'battles' && !areGamesPaused(plan) && !isHeldBack(plan, room);
+export function startsBattles({ agenda }: MeetingsState, room: string): boolean {
+  return gameKindIn(agenda) === 'battles' && !areGamesPaused(agenda) && !isHeldBack(agenda, room);
 }
 
-export const playsSets = ({ plan }: MeetingsState): boolean => 'sets' in (agendaStepAt(plan) ?? {});
+export const playsSets = ({ agenda }: MeetingsState): boolean => 'sets' in (agendaStepAt(agenda) ?? {});
 
 /** The story's scenes come first, if the step has them. */
-export function settingsOfBattle(outline: Outline, { plan }: MeetingsState, earlier: number): RoomSettings {
-  const step = agendaStepAt(plan) ?? {};
+export function settingsOfBattle(outline: Outline, { agenda }: MeetingsState, earlier: number): RoomSettings {
+  const step = agendaStepAt(agenda) ?? {};
   const scene = 'story' in step ? outline.story?.scenes[earlier] : undefined;
   return scene === undefined ? battleSettings(outline, 'sets' in step) : storySettings(outline, scene);
 }
 
 /** Whether the next battle begins a later set. Players then keep their roles, and so meet each trick from the other side. */
-function followsSet({ story }: Outline, { plan }: MeetingsState, earlier: number): boolean {
-  const step = agendaStepAt(plan) ?? {};
+function followsSet({ story }: Outline, { agenda }: MeetingsState, earlier: number): boolean {
+  const step = agendaStepAt(agenda) ?? {};
   const fought = earlier - ('story' in step ? (story?.scenes.length ?? 0) : 0);
   return 'sets' in step && fought > 0 && fought % TRICKS.length === 0;
 }
@@ -82,7 +82,7 @@ const PARTS = memo<readonly Seat[]>();
 
 /** The seats in play in a room's battle, after `earlier` battles in this step. A story omits some. */
 function partsOf(outline: Outline, state: MeetingsState, earlier: number): readonly Seat[] {
-  return PARTS([state.plan, outline, earlier], () => {
+  return PARTS([state.agenda, outline, earlier], () => {
     const { story, armies } = settingsOfBattle(outline, state, earlier);
     return rotationRing(outline, armies).filter((seat) => story === undefined || outline.story?.seats.includes(seat));
   });
@@ -91,7 +91,7 @@ function partsOf(outline: Outline, state: MeetingsState, earlier: number): reado
 /** The room's latest battle, unless it belongs to an earlier step. */
 export function currentBattle(state: MeetingsState, room: string): NextBattleEvent | undefined {
   const last = state.battles?.get(room);
-  return last?.step === stepId(state.plan) ? last : undefined;
+  return last?.step === stepId(state.agenda) ? last : undefined;
 }
 
 const placed = (student: Student, place: SeatPlace | null): MeetingsEvent => ({ type: 'placed', student, place });
@@ -164,8 +164,8 @@ export function seatWaiting(
   { isAround, mayTake }: LiveAttendance,
   fresh: readonly string[],
 ): { readonly events: readonly MeetingsEvent[]; readonly lacking: number } {
-  if (gameKindIn(state.plan) !== 'battles' || areGamesPaused(state.plan)) return { events: [], lacking: 0 };
-  const waiting = [...state.students].flatMap(([student, { place, byHand }]) =>
+  if (gameKindIn(state.agenda) !== 'battles' || areGamesPaused(state.agenda)) return { events: [], lacking: 0 };
+  const waiting = [...state.present].flatMap(([student, { place, byHand }]) =>
     (place === null || isOnlooker(place)) && !byHand && isAround(student) ? [student] : [],
   );
   if (waiting.length + fresh.length === 0) return { events: [], lacking: 0 };
@@ -197,7 +197,7 @@ function regroup(
     const places = placesIn(state, code);
     const people = [...places].filter(([student, { role }]) => role === 'player' && isPlaying(student, code));
     const movable = people.flatMap(([student, { seat }]) =>
-      state.students.get(student)?.byHand || studentsOnSeat(places, seat, 'partner').length > 0 ? [] : student,
+      state.present.get(student)?.byHand || studentsOnSeat(places, seat, 'partner').length > 0 ? [] : student,
     );
     return people.length === 0 ? [] : { ...seatsOf(outline, state, code), size: people.length, movable };
   });
@@ -265,9 +265,9 @@ export function decideNextBattle(
         type: 'placed',
         student,
         place: { ...place, seat },
-        ...(state.students.get(student)?.byHand && { byHand: true }),
+        ...(state.present.get(student)?.byHand && { byHand: true }),
       },
     ];
   });
-  return [...moves, { type: 'battle-set', room, number, after, step: stepId(state.plan), earlier }];
+  return [...moves, { type: 'battle-set', room, number, after, step: stepId(state.agenda), earlier }];
 }

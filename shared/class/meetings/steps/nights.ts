@@ -5,7 +5,7 @@ import type { Seat } from '#shared/engine/game/seats.ts';
 import { CAMPAIGN_PACES, newSeed } from '#shared/engine/room/campaign.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import type { SeatPlace, Student } from '../../base/people.ts';
-import { areGamesPaused, stepId, isHeldBack, type MissionsStep } from '../agenda/agenda.ts';
+import { areGamesPaused, stepId, isHeldBack, type NightsStep } from '../agenda/agenda.ts';
 import {
   botSeatsIn,
   GROUP_SIZE,
@@ -32,16 +32,16 @@ import type { MeetingsContext, MeetingsPart, MeetingsState, MeetingsEvent, Meeti
 import { done } from '../../base/decision.ts';
 import type { NightsDeclaration } from './types.ts';
 
-export const missionsPart: MeetingsPart<NightsDeclaration> = {
-  state: { missions: new Map() },
+export const nightsPart: MeetingsPart<NightsDeclaration> = {
+  state: { nights: new Map() },
   internalCommands: {
     'next-mission': (state, command, { protocols }) => done(...decideNextNight(protocols, state, command)),
   },
-  events: { 'mission-set': ({ missions }, event) => ({ missions: withEntry(missions, event.room, event) }) },
-  trim: ({ missions, rooms }) => ({ missions: new Map([...missions].filter(([room]) => rooms.includes(room))) }),
+  events: { 'mission-set': ({ nights }, event) => ({ nights: withEntry(nights, event.room, event) }) },
+  trim: ({ nights, rooms }) => ({ nights: new Map([...nights].filter(([room]) => rooms.includes(room))) }),
 };
 
-export const missionsStepRules: StepRules<MissionsStep> = {
+export const nightsStepRules: StepRules<NightsStep> = {
   schema: (protocols) => {
     const most = Math.max(...protocols.map(({ outline }) => outline.nights?.length ?? 1));
     return stepSchema('missions', {
@@ -81,20 +81,20 @@ function withoutLesson(outline: Outline, { settings }: MeetingsState): readonly 
   return [{ type: 'settled', settings: { ...settings, room: defaultSettings(outline) } }];
 }
 
-function label({ missions }: MeetingsState, room: string): { night: number } | undefined {
-  const set = missions.get(room);
+function label({ nights }: MeetingsState, room: string): { night: number } | undefined {
+  const set = nights.get(room);
   return set && { night: set.number };
 }
 
 /** Once every room has this many more students than seats, latecomers wait for a new room. */
 const MAX_EXTRA = 2;
 
-export function isOnCampaign({ plan }: MeetingsState): boolean {
-  return gameKindIn(plan) === 'nights';
+export function isOnCampaign({ agenda }: MeetingsState): boolean {
+  return gameKindIn(agenda) === 'nights';
 }
 
 export function startsNights(state: MeetingsState, room: string): boolean {
-  return isOnCampaign(state) && !areGamesPaused(state.plan) && !isHeldBack(state.plan, room);
+  return isOnCampaign(state) && !areGamesPaused(state.agenda) && !isHeldBack(state.agenda, room);
 }
 
 /** Whether the students who wait for a seat at the start of a campaign get rooms of their own. */
@@ -121,13 +121,13 @@ export function decideNextNight(
   state: MeetingsState,
   { room, after, present }: OfType<MeetingsInternalCommand, 'next-mission'>,
 ): readonly MeetingsEvent[] {
-  const last = state.missions.get(room);
+  const last = state.nights.get(room);
   if (!startsNights(state, room) || !state.rooms.includes(room) || last?.after === after) return [];
   const outline = outlineInPlay(protocols, state);
-  const { roads, steps, at } = state.plan;
-  const { clock, firstNight } = steps[at] as MissionsStep;
+  const { roads, steps, at } = state.agenda;
+  const { clock, firstNight } = steps[at] as NightsStep;
   const first = outline.campaignOf === undefined ? undefined : firstNight;
-  const opening = first === undefined ? undefined : `${stepId(state.plan)} ${first}`;
+  const opening = first === undefined ? undefined : `${stepId(state.agenda)} ${first}`;
   // A room whose stored nights were of another kind, such as nights without a road, starts from the first.
   const goesOn = last?.campaign === true && (last.road === undefined) === (roads === undefined);
   const following = goesOn ? last.number + 1 : 1;
@@ -136,7 +136,7 @@ export function decideNextNight(
   if (next.size === 0) return [];
   return [
     ...[...next]
-      .filter(([student, place]) => place !== state.students.get(student)?.place)
+      .filter(([student, place]) => place !== state.present.get(student)?.place)
       .map(([student, place]): MeetingsEvent => ({ type: 'placed', student, place })),
     {
       type: 'mission-set',
@@ -159,7 +159,7 @@ export function commanderToReseat(
   room: string,
 ): { student: Student; place: SeatPlace } | null {
   const places = placesIn(state, room);
-  const student = state.missions.get(room)?.drafted;
+  const student = state.nights.get(room)?.drafted;
   if (student === undefined || places.get(student)?.role !== 'red') return null;
   const [seat] = freeSeats(outline, state, places);
   const place = seat === undefined ? leastShared(places) : ({ room, seat, role: 'player' } as const);

@@ -6,10 +6,10 @@ import type { ActivityRules } from './step-rules.ts';
 import type { MeetingsState } from '../types.ts';
 
 /** The step's activity. Elapsed time alone never makes it count if the step is optional, or the class has only returned to it. */
-function open({ plan }: MeetingsState): OpenActivity | null {
-  const activity = playActivity(plan, plan.at);
-  const isTimed = gamesAt(plan) === plan.at && !('optional' in (plan.steps[plan.at] ?? {}));
-  return activity && { activity, since: isTimed ? plan.since : null };
+function open({ agenda }: MeetingsState): OpenActivity | null {
+  const activity = playActivity(agenda, agenda.at);
+  const isTimed = gamesAt(agenda) === agenda.at && !('optional' in (agenda.steps[agenda.at] ?? {}));
+  return activity && { activity, since: isTimed ? agenda.since : null };
 }
 
 export const playActivityRules: ActivityRules = {
@@ -18,7 +18,7 @@ export const playActivityRules: ActivityRules = {
   // Nobody is expected in advance: a student misses this activity only by leaving a due move unmade.
   expected: () => [],
   close: (_outline, state, now) =>
-    closeActivity(state, open(state), now, { who: [...state.students.keys()], anybodyTookPart: false }, []),
+    closeActivity(state, open(state), now, { who: [...state.present.keys()], anybodyTookPart: false }, []),
   answeredBy: () => [],
   describe: () => ({ kind: 'play' }),
 };

@@ -38,7 +38,7 @@ export interface ActivityRules {
   ): ActivityDetail;
 }
 
-export type SubjectSource = 'best' | 'highlighted';
+export type QuestionPick = 'best' | 'highlighted';
 
 export interface StepRules<Step> {
   readonly schema: (protocols: SettingsSources) => v.GenericSchema<unknown, Step>;
@@ -65,7 +65,7 @@ export interface StepRules<Step> {
   /** Called when the class arrives at the step or returns to it, and when the current step is edited. */
   enter?(state: MeetingsState, step: Step, context: MeetingsContext): readonly MeetingsEvent[];
   /** If the command opens a question at this step, where the host finds it. */
-  subject?(state: MeetingsState, command: OfType<MeetingsCommand, 'discuss' | 'open-moment'>): SubjectSource | null;
+  questionPick?(state: MeetingsState, command: OfType<MeetingsCommand, 'discuss' | 'open-moment'>): QuestionPick | null;
   /** The step in the next meeting's agenda, or null to leave it out. By default it is repeated. */
   repeat?(step: Step): StoredStep | null;
 }

@@ -16,7 +16,7 @@ import {
   type StoredStep,
 } from '../agenda/agenda.ts';
 import { briefStepRules } from './brief.ts';
-import { missionsStepRules, missionsPart } from './nights.ts';
+import { nightsStepRules, nightsPart } from './nights.ts';
 import { play } from './play.ts';
 import { slidesStepRules } from './slides.ts';
 import { stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
@@ -36,7 +36,7 @@ const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
   slides: slidesStepRules,
   'warm-up': warmUpStepRules,
   battles: battlesStepRules,
-  missions: missionsStepRules,
+  missions: nightsStepRules,
   play,
   discuss: discussStepRules,
   vote: voteStepRules,
@@ -44,7 +44,7 @@ const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
   end: endStepRules,
 };
 
-export const STEP_PARTS = [warmUpPart, battlesPart, missionsPart, discussionPart, ticketPart];
+export const STEP_PARTS = [warmUpPart, battlesPart, nightsPart, discussionPart, ticketPart];
 
 export const STEP_KINDS = Object.keys(STEP_RULES) as readonly StepKind[];
 
@@ -57,13 +57,13 @@ export function rulesOf(step: StoredStep | undefined): Partial<StepRules<StoredS
 export const ACTIVITY_RULES: readonly ActivityRules[] = STEP_KINDS.flatMap((kind) => STEP_RULES[kind].activity ?? []);
 
 export function openActivity(state: MeetingsState): OpenActivity | null {
-  return rulesOf(state.plan.steps[state.plan.at]).activity?.open(state) ?? null;
+  return rulesOf(state.agenda.steps[state.agenda.at]).activity?.open(state) ?? null;
 }
 
 /** If the rooms are playing, their step finds a place for a student who arrives. */
 export function placeForLatecomer(outline: Outline, state: MeetingsState, student: Student): SeatPlace | null {
-  const { plan } = state;
-  return rulesOf(agendaStepAt(plan, gamesAt(plan))).games?.latecomer(outline, state, student) ?? null;
+  const { agenda } = state;
+  return rulesOf(agendaStepAt(agenda, gamesAt(agenda))).games?.latecomer(outline, state, student) ?? null;
 }
 
 /** The students' work, including the current sitting's work that is still kept in the steps' own state. */

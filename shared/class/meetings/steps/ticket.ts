@@ -20,10 +20,10 @@ export const ticketPart: MeetingsPart<TicketDeclaration> = {
   },
   studentCommands: { pose: decideTicket, skip: decideTicket, pick: decideTicket },
   events: {
-    'ticket-begun'({ term, meeting }, { size, concepts, questions }) {
-      const ticketSizes = { ...term.ticketSizes, [meeting]: size };
-      const ticketQuestions = { ...term.ticketQuestions, ...(questions && { [meeting]: questions }) };
-      const focus = concepts && { ticketConcepts: { ...term.ticketConcepts, [meeting]: concepts } };
+    'ticket-begun'({ term, sitting }, { size, concepts, questions }) {
+      const ticketSizes = { ...term.ticketSizes, [sitting]: size };
+      const ticketQuestions = { ...term.ticketQuestions, ...(questions && { [sitting]: questions }) };
+      const focus = concepts && { ticketConcepts: { ...term.ticketConcepts, [sitting]: concepts } };
       return { term: { ...term, ticketSizes, ticketQuestions, ...focus } };
     },
     'keys-sealed': ({ ticketKeys }, { meeting }) => ({ ticketKeys: { ...ticketKeys, [meeting]: 'sealed' } }),
@@ -33,9 +33,9 @@ export const ticketPart: MeetingsPart<TicketDeclaration> = {
 
 const answering: ActivityRules = {
   kind: 'ticket',
-  open: ({ plan }) => ({ activity: 'ticket', since: plan.since }),
-  expected: ({ students }) => [...students.keys()],
-  isBegun: (outline, state) => [...state.students.keys()].some((student) => hasSeenTicket(outline, state, student)),
+  open: ({ agenda }) => ({ activity: 'ticket', since: agenda.since }),
+  expected: ({ present }) => [...present.keys()],
+  isBegun: (outline, state) => [...state.present.keys()].some((student) => hasSeenTicket(outline, state, student)),
   close: closeTicket,
   answeredBy: ({ type }) => (type === 'pick' ? ['ticket'] : []),
   describe: () => ({ kind: 'ticket' }),
@@ -61,7 +61,7 @@ export const endStepRules: StepRules<StepBase<'end'>> = {
   // The ticket was closed when the class left it, but the instructor can still say whether it counts.
   activity: {
     ...answering,
-    open: ({ meeting, term }) => (meeting in term.ticketSizes ? { activity: 'ticket', since: null } : null),
+    open: ({ sitting, term }) => (sitting in term.ticketSizes ? { activity: 'ticket', since: null } : null),
     close: () => [],
   },
 };

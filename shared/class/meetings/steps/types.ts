@@ -5,8 +5,8 @@ import type { ShownAttempt, SolveCommand, TryCommand } from '../puzzles/puzzle-a
 import type { Activity } from '../../base/activities.ts';
 import type { BattleScore } from '#shared/engine/room/battle-set.ts';
 import type { BattleScored } from '../../evidence/evidence.ts';
-import type { Discussion, Tallies, DiscussionStage, Subject, GameFootage } from '../discussion/discussion.ts';
-import type { ClassQuestion, QuizCommand, KeyedOwn } from '../../base/questions.ts';
+import type { Discussion, Tallies, DiscussionStage, DiscussedQuestion, GameFootage } from '../discussion/discussion.ts';
+import type { ClassQuestion, QuizCommand, InstructorQuestion } from '../../base/questions.ts';
 
 export interface WarmUp {
   /** Each student's shortest solution as move ids, in the order in which they first solved the puzzle. */
@@ -76,7 +76,7 @@ export interface NextNightEvent {
 export interface NightsDeclaration {
   state: {
     /** Each room's current night, by the room's code. */
-    readonly missions: ReadonlyMap<string, NextNightEvent>;
+    readonly nights: ReadonlyMap<string, NextNightEvent>;
   };
   /** A room is ready for its next night. `present`: the students who have the class open. */
   internalCommands: {
@@ -123,7 +123,7 @@ export interface DiscussionDeclaration {
     readonly option: string;
   };
   events:
-    | (Subject & GameFootage & { readonly type: 'discussion-opened'; readonly since?: number })
+    | (DiscussedQuestion & GameFootage & { readonly type: 'discussion-opened'; readonly since?: number })
     | { readonly type: 'discussion-resumed'; readonly discussion: number; readonly since?: number }
     | { readonly type: 'shortlist-shown'; readonly moment: string | null }
     /** The instructor's question has a new key or explanation, and keeps its votes. */
@@ -151,7 +151,7 @@ export interface TicketDeclaration {
         readonly type: 'ticket-begun';
         readonly size: number;
         readonly concepts?: readonly Concept[];
-        readonly questions?: readonly KeyedOwn[];
+        readonly questions?: readonly InstructorQuestion[];
       }
     | { readonly type: 'keys-sealed'; readonly meeting: number }
     | { readonly type: 'keys-released'; readonly meeting: number };

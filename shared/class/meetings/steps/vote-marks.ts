@@ -9,8 +9,8 @@ import type { MeetingsState, MeetingsEvent } from '../types.ts';
 
 export function voteActivityOf(state: MeetingsState): OpenActivity | null {
   const vote = currentDiscussion(state);
-  const { since } = state.plan;
-  if (vote === null || isOnlyPlay(state.plan.steps)) return null;
+  const { since } = state.agenda;
+  if (vote === null || isOnlyPlay(state.agenda.steps)) return null;
   const isOpen = !wasRevealed(vote) && !isWatchingFilm(state, vote) && since !== null;
   return { activity: `vote ${vote.number}`, since: isOpen ? Math.max(since, vote.since ?? 0) : null };
 }
@@ -18,7 +18,7 @@ export function voteActivityOf(state: MeetingsState): OpenActivity | null {
 /** The participation events for leaving a vote unrevealed. Under the legacy rule, only a revealed vote counts. */
 export function leaveVote(state: MeetingsState, now: number): readonly MeetingsEvent[] {
   const vote = currentDiscussion(state);
-  if (vote === null || vote.stage === 'revealed' || state.term.counted?.[state.meeting] === undefined) return [];
+  if (vote === null || vote.stage === 'revealed' || state.term.counted?.[state.sitting] === undefined) return [];
   return participation(state, vote, now);
 }
 
@@ -35,7 +35,7 @@ export function revealVote(state: MeetingsState, vote: Discussion, now: number):
       right: option === question.key,
       helped: false,
       ...(misconception === undefined ? {} : { misconception }),
-      ...(isOnlyPlay(state.plan.steps) && { practice: true }),
+      ...(isOnlyPlay(state.agenda.steps) && { practice: true }),
       source: { kind: 'vote', discussion: number, option },
     };
     return [{ type: 'observed', scope, who, evidence: [evidence] }];
@@ -45,7 +45,7 @@ export function revealVote(state: MeetingsState, vote: Discussion, now: number):
 }
 
 function participation(state: MeetingsState, vote: Discussion, now: number): readonly MeetingsEvent[] {
-  if (isOnlyPlay(state.plan.steps)) return [];
+  if (isOnlyPlay(state.agenda.steps)) return [];
   const { number, meeting, first, second, seen } = vote;
   const event = { type: 'participated', scope: { meeting }, activity: `vote ${number}` } as const;
   const work = workIn(state.portfolio, event.scope);
@@ -66,7 +66,7 @@ export function isVoteInMarks({ portfolio }: MeetingsState, { meeting, number }:
   return [...workIn(portfolio, { meeting }).values()].some(({ activities }) => `vote ${number}` in activities);
 }
 
-export function expectedVoters({ students }: MeetingsState): readonly Student[] {
-  const seated = [...students].flatMap(([student, { place }]) => (place === null ? [] : [student]));
-  return seated.length > 0 ? seated : [...students.keys()];
+export function expectedVoters({ present }: MeetingsState): readonly Student[] {
+  const seated = [...present].flatMap(([student, { place }]) => (place === null ? [] : [student]));
+  return seated.length > 0 ? seated : [...present.keys()];
 }

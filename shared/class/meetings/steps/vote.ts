@@ -33,7 +33,7 @@ import {
   stepSchema,
   type ActivityRules,
   type StepRules,
-  type SubjectSource,
+  type QuestionPick,
 } from './step-rules.ts';
 import { expectedVoters, isVoteInMarks, leaveVote, voteActivityOf, revealVote } from './vote-marks.ts';
 import { withEntry, without } from '../../base/collections.ts';
@@ -102,11 +102,11 @@ export const discussionPart: MeetingsPart<DiscussionDeclaration> = {
     },
   },
   events: {
-    'discussion-opened'({ discussions, meeting, plan }, { question, origin, film, table, since }) {
+    'discussion-opened'({ discussions, sitting, agenda }, { question, origin, film, table, since }) {
       const opened: Discussion = {
         number: discussions.length + 1,
-        meeting,
-        step: stepId(plan),
+        meeting: sitting,
+        step: stepId(agenda),
         question,
         origin,
         ...(table && { table }),
@@ -119,7 +119,7 @@ export const discussionPart: MeetingsPart<DiscussionDeclaration> = {
     },
     'discussion-resumed': (state, { discussion, since }) => ({ discussions: resumed(state, discussion, since) }),
     'shortlist-shown': (state, { moment }) => ({
-      highlight: { meeting: state.meeting, step: stepId(state.plan), moment },
+      highlight: { meeting: state.sitting, step: stepId(state.agenda), moment },
       discussions: resumed(state, 0),
     }),
     'vote-corrected': (state, { question }) => withCurrent(state, () => ({ question })),
@@ -144,8 +144,8 @@ export const discussionPart: MeetingsPart<DiscussionDeclaration> = {
   },
   follows: {
     // Starting afresh forgets the current meeting's questions, which are the last ones.
-    stepped: ({ discussions, meeting }, { afresh }) =>
-      afresh ? { discussions: discussions.filter((one) => one.meeting !== meeting) } : {},
+    stepped: ({ discussions, sitting }, { afresh }) =>
+      afresh ? { discussions: discussions.filter((one) => one.meeting !== sitting) } : {},
     'meeting-ended': (state) => ({ tallies: talliesIn(state) }),
     deleted: ({ discussions }, { who }) => ({
       discussions: discussions.map(({ first, second, origin, ...rest }) => ({
@@ -156,29 +156,29 @@ export const discussionPart: MeetingsPart<DiscussionDeclaration> = {
       })),
     }),
   },
-  trim({ discussions, meeting }) {
+  trim({ discussions, sitting }) {
     const none = new Map<string, string>();
     return {
-      discussions: discussions.map((one) => (one.meeting < meeting ? { ...one, first: none, second: none } : one)),
+      discussions: discussions.map((one) => (one.meeting < sitting ? { ...one, first: none, second: none } : one)),
     };
   },
 };
 
-function subjectSource(
+function questionPick(
   state: MeetingsState,
   command: OfType<MeetingsCommand, 'discuss' | 'open-moment'>,
-): SubjectSource | null {
+): QuestionPick | null {
   const open = currentDiscussion(state)?.number ?? 0;
   if (command.type === 'open-moment') return open === 0 ? 'highlighted' : null;
   return open === command.after ? 'best' : null;
 }
 
-export function openDiscussion({ subject, now: since }: MeetingsContext): readonly MeetingsEvent[] {
-  if (subject === undefined) return [];
+export function openDiscussion({ discussed, now: since }: MeetingsContext): readonly MeetingsEvent[] {
+  if (discussed === undefined) return [];
   return [
-    'resume' in subject
-      ? { type: 'discussion-resumed', discussion: subject.resume, since }
-      : { type: 'discussion-opened', ...subject, since },
+    'resume' in discussed
+      ? { type: 'discussion-resumed', discussion: discussed.resume, since }
+      : { type: 'discussion-opened', ...discussed, since },
   ];
 }
 
@@ -188,8 +188,8 @@ function openQuestion(
   context: MeetingsContext,
 ): MeetingsDecision {
   if (!isDiscussStep(state)) return refuse('no-discussion');
-  if (subjectSource(state, command) === null) return done();
-  const step = state.plan.steps[state.plan.at];
+  if (questionPick(state, command) === null) return done();
+  const step = state.agenda.steps[state.agenda.at];
   const concept = command.type === 'open-moment' ? namedConcept(step) : undefined;
   if (concept !== undefined) return done(...openConcept(state, concept, context));
   const opened = openDiscussion(context);
@@ -263,9 +263,9 @@ export const discussStepRules: StepRules<DiscussStep> = {
     }),
   // As a meeting's first step, it waits for `open-moment`, because the agenda may still be in preparation.
   enter: (state, { concept }, context) =>
-    concept === undefined || state.plan.since === null ? [] : openConcept(state, concept, context),
+    concept === undefined || state.agenda.since === null ? [] : openConcept(state, concept, context),
   activity: voting,
-  subject: subjectSource,
+  questionPick,
   // A concept or a debrief was chosen for what the class needed that week.
   repeat: (step) => ((step.concept ?? step.moments) === undefined ? step : null),
 };

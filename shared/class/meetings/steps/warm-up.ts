@@ -60,13 +60,13 @@ export const warmUpPart: MeetingsPart<WarmUpDeclaration> = {
   },
 };
 
-export function currentWarmUp({ plan, warmUp, namedWarmUps }: MeetingsState): WarmUp {
-  const puzzle = namedPuzzle(plan);
+export function currentWarmUp({ agenda, warmUp, namedWarmUps }: MeetingsState): WarmUp {
+  const puzzle = namedPuzzle(agenda);
   return puzzle === undefined ? warmUp : (namedWarmUps?.get(puzzle) ?? NO_WARM_UP);
 }
 
 function withWarmUp(state: MeetingsState, warmUp: WarmUp): Partial<MeetingsState> {
-  const puzzle = namedPuzzle(state.plan);
+  const puzzle = namedPuzzle(state.agenda);
   if (puzzle === undefined) return { warmUp };
   return { namedWarmUps: new Map(state.namedWarmUps).set(puzzle, warmUp) };
 }
@@ -77,7 +77,7 @@ export const warmUpStepRules: StepRules<WarmUpStep> = {
   activity: {
     kind: 'warm-up',
     open: openWarmUp,
-    expected: ({ students }) => [...students.keys()],
+    expected: ({ present }) => [...present.keys()],
     close: (_outline, state, now) => closeWarmUp(state, now),
     file: withSolutions,
     // A warm-up's activity name includes the puzzle only if the agenda names one, so try both.
@@ -90,9 +90,9 @@ export const warmUpStepRules: StepRules<WarmUpStep> = {
 };
 
 /** Adds the current sitting's solutions to their students' other work, so that they are shelved and deleted with it. */
-function withSolutions({ portfolio, meeting, warmUp, namedWarmUps }: MeetingsState): Portfolio {
+function withSolutions({ portfolio, sitting, warmUp, namedWarmUps }: MeetingsState): Portfolio {
   const named = [...(namedWarmUps ?? [])].map(([puzzle, one]) => [`warm-up ${puzzle}`, one] as const);
-  const before = workIn(portfolio, { meeting });
+  const before = workIn(portfolio, { meeting: sitting });
   let everyone = before;
   for (const [activity, { solutions }] of [['warm-up', warmUp] as const, ...named]) {
     for (const [who, moves] of solutions) {
@@ -100,7 +100,7 @@ function withSolutions({ portfolio, meeting, warmUp, namedWarmUps }: MeetingsSta
       if (work) everyone = withEntry(everyone, who, { ...work, solutions: { ...work.solutions, [activity]: moves } });
     }
   }
-  return everyone === before ? portfolio : withEntry(portfolio, scopeKey({ meeting }), everyone);
+  return everyone === before ? portfolio : withEntry(portfolio, scopeKey({ meeting: sitting }), everyone);
 }
 
 /**
@@ -109,17 +109,17 @@ function withSolutions({ portfolio, meeting, warmUp, namedWarmUps }: MeetingsSta
  */
 function nameFreshPuzzle(state: MeetingsState, at: number, context: MeetingsContext): readonly MeetingsEvent[] {
   const { outline } = context.protocol;
-  const { plan } = state;
-  const unnamed = [...plan.steps.keys()].filter((index) => takesDefault(plan.steps[index]));
+  const { agenda } = state;
+  const unnamed = [...agenda.steps.keys()].filter((index) => takesDefault(agenda.steps[index]));
   if (!unnamed.includes(at)) return [];
   const isSeen =
     sittingsOf(state, sittingOf(state).meeting).length > 1 ||
-    unnamed.some((index) => index === plan.at || plan.finished.includes(stepId(plan, index))) ||
-    [...workIn(state.portfolio, { meeting: state.meeting }).values()].some(({ activities }) => 'warm-up' in activities);
+    unnamed.some((index) => index === agenda.at || agenda.finished.includes(stepId(agenda, index))) ||
+    [...workIn(state.portfolio, { meeting: state.sitting }).values()].some(({ activities }) => 'warm-up' in activities);
   const set = [...context.puzzlesInHomework(), ...puzzlesInMeetings(outline, state)];
   const puzzle = classPuzzlesOf(outline).find((one) => !set.includes(one));
   if (isSeen || puzzle === undefined || !set.includes(stepPuzzleOf(outline, state, at))) return [];
-  return [{ type: 'planned', steps: plan.steps.map((step, index) => (index === at ? { ...step, puzzle } : step)) }];
+  return [{ type: 'planned', steps: agenda.steps.map((step, index) => (index === at ? { ...step, puzzle } : step)) }];
 }
 
 const takesDefault = (step: StoredStep | undefined): boolean => step?.kind === 'warm-up' && step.puzzle === undefined;
@@ -127,20 +127,20 @@ const takesDefault = (step: StoredStep | undefined): boolean => step?.kind === '
 /** The puzzles that any agenda names, and the defaults of other meetings that were held. */
 function puzzlesInMeetings(outline: Outline, state: MeetingsState): readonly string[] {
   return meetingsIn(state).flatMap(({ number, protocol, steps }) => {
-    const [sitting = state.meeting] = number === null ? [] : sittingsOf(state, number);
-    const hadDefault = sitting < state.meeting && protocol === outline.id && steps.some(takesDefault);
+    const [sitting = state.sitting] = number === null ? [] : sittingsOf(state, number);
+    const hadDefault = sitting < state.sitting && protocol === outline.id && steps.some(takesDefault);
     const named = steps.flatMap((_, at) => namedPuzzle({ steps, at }) ?? []);
     return named.concat((hadDefault ? defaultPuzzle(outline, state, sitting) : undefined) ?? []);
   });
 }
 
-export function warmUpActivity(plan: Agenda): Activity {
-  const puzzle = namedPuzzle(plan);
+export function warmUpActivity(agenda: Agenda): Activity {
+  const puzzle = namedPuzzle(agenda);
   return puzzle ? `warm-up ${puzzle}` : 'warm-up';
 }
 
-function openWarmUp({ plan }: MeetingsState): OpenActivity {
-  return { activity: warmUpActivity(plan), since: plan.since };
+function openWarmUp({ agenda }: MeetingsState): OpenActivity {
+  return { activity: warmUpActivity(agenda), since: agenda.since };
 }
 
 export interface WarmUpView {
@@ -164,10 +164,10 @@ function decideWarmUp(
   if (puzzle !== openPuzzle(protocol.outline, state)) return { ok: false, code: 'not-offered' };
   if (type === 'try') {
     if (!isAttempt([protocol], puzzle, moves)) return { ok: false, code: 'not-offered' };
-    const { activities } = workIn(state.portfolio, { meeting: state.meeting }).get(student) ?? {};
+    const { activities } = workIn(state.portfolio, { meeting: state.sitting }).get(student) ?? {};
     // Under the legacy rule of counting, only a solution earns participation.
-    const isEarlier = state.plan.since !== null && state.term.counted?.[state.meeting] === undefined;
-    const earns = !isEarlier && activities?.[warmUpActivity(state.plan)] !== true;
+    const isEarlier = state.agenda.since !== null && state.term.counted?.[state.sitting] === undefined;
+    const earns = !isEarlier && activities?.[warmUpActivity(state.agenda)] !== true;
     return { ok: true, events: earns ? [participation(state, student)] : [] };
   }
   if (!solvesPuzzle([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
@@ -200,11 +200,18 @@ function decideShowAttempt(
 
 /** Passing through a warm-up again must not count against those who came later. */
 function closeWarmUp(state: MeetingsState, now: number): readonly MeetingsEvent[] {
-  const { term, meeting, plan, students } = state;
-  const counted = term.counted?.[meeting];
-  if (plan.finished.includes(stepId(plan)) && (counted === undefined || warmUpActivity(plan) in counted)) return [];
-  const turnout = { who: [...students.keys()], anybodyTookPart: currentWarmUp(state).solutions.size > 0 };
-  return closeActivity(state, openWarmUp(state), now, turnout, offerActivity(state, warmUpActivity(plan), turnout.who));
+  const { term, sitting, agenda, present } = state;
+  const counted = term.counted?.[sitting];
+  if (agenda.finished.includes(stepId(agenda)) && (counted === undefined || warmUpActivity(agenda) in counted))
+    return [];
+  const turnout = { who: [...present.keys()], anybodyTookPart: currentWarmUp(state).solutions.size > 0 };
+  return closeActivity(
+    state,
+    openWarmUp(state),
+    now,
+    turnout,
+    offerActivity(state, warmUpActivity(agenda), turnout.who),
+  );
 }
 
 export function warmUpView(
@@ -213,7 +220,7 @@ export function warmUpView(
   participant: (student: Student) => { readonly name: string | null; readonly record: RecordId },
 ): WarmUpView {
   const { solutions, shown } = currentWarmUp(state);
-  const solvers = [...solutions.keys()].filter((student) => state.students.has(student));
+  const solvers = [...solutions.keys()].filter((student) => state.present.has(student));
   return {
     puzzle: stepPuzzleOf(outline, state),
     solved: new Set(solvers.map((student) => participant(student).record)).size,
@@ -231,9 +238,15 @@ export function ownWarmUp(outline: Outline, state: MeetingsState, student: Stude
 }
 
 export function openPuzzle(outline: Outline, state: MeetingsState): PuzzleId | null {
-  return currentTraits(state.plan).hasPuzzle ? stepPuzzleOf(outline, state) : null;
+  return currentTraits(state.agenda).hasPuzzle ? stepPuzzleOf(outline, state) : null;
 }
 
-function participation({ meeting, plan }: MeetingsState, student: Student): MeetingsEvent {
-  return { type: 'participated', scope: { meeting }, who: [student], activity: warmUpActivity(plan), done: true };
+function participation({ sitting, agenda }: MeetingsState, student: Student): MeetingsEvent {
+  return {
+    type: 'participated',
+    scope: { meeting: sitting },
+    who: [student],
+    activity: warmUpActivity(agenda),
+    done: true,
+  };
 }

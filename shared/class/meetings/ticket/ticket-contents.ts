@@ -4,7 +4,7 @@ import { conceptsOf, type Concept } from '#shared/learning/questions/concepts.ts
 import { memo } from '../../base/collections.ts';
 import type { Evidence } from '../../evidence/evidence.ts';
 import type { StoredStep } from '../agenda/agenda.ts';
-import { keyOwnQuestion, type KeyedOwn } from '../../base/questions.ts';
+import { keyOwnQuestion, type InstructorQuestion } from '../../base/questions.ts';
 import { sittingOf, ticketSittings } from '../sittings.ts';
 import { traitsOf } from '../agenda/step-traits.ts';
 import { conceptBlueprint } from '../../evidence/blueprint.ts';
@@ -17,7 +17,7 @@ interface TicketContents {
   readonly size: number;
   /** The agenda's concepts for the generated questions. If empty, the protocol's concepts are spread over the meetings. */
   readonly concepts: readonly Concept[];
-  readonly own: readonly KeyedOwn[];
+  readonly own: readonly InstructorQuestion[];
   readonly fixed: boolean;
 }
 
@@ -25,12 +25,12 @@ const CONTENTS = memo<TicketContents>();
 
 export function ticketContents(outline: Outline, state: MeetingsState): TicketContents {
   const {
-    plan: { steps },
+    agenda: { steps },
     term,
-    meeting,
+    sitting,
   } = state;
-  return CONTENTS([steps, term, meeting, outline], () => {
-    const [first = meeting] = ticketSittings(state, sittingOf(state).meeting);
+  return CONTENTS([steps, term, sitting, outline], () => {
+    const [first = sitting] = ticketSittings(state, sittingOf(state).meeting);
     const size = term.ticketSizes[first];
     if (size === undefined) return plannedTicket(outline, steps);
     return { size, concepts: term.ticketConcepts?.[first] ?? [], own: term.ticketQuestions[first] ?? [], fixed: true };
@@ -52,12 +52,12 @@ export function conceptsTaught(outline: Outline, steps: readonly StoredStep[], m
 
 /** An instructor's question, with the number of answers for every option that got any. */
 export interface OwnQuestionResult {
-  readonly question: KeyedOwn;
+  readonly question: InstructorQuestion;
   readonly tally: Readonly<Record<string, number>>;
 }
 
 export function ownResults(
-  questions: readonly KeyedOwn[],
+  questions: readonly InstructorQuestion[],
   evidence: readonly Evidence[],
 ): readonly OwnQuestionResult[] {
   return questions.map((question, index) => {

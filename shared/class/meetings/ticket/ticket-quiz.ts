@@ -19,20 +19,20 @@ import { done } from '../../base/decision.ts';
 
 /** The questions that the current step offers this student. */
 export function quizAtStep(outline: Outline, state: MeetingsState, student: Student, now: number): Quiz | null {
-  const traits = currentTraits(state.plan);
+  const traits = currentTraits(state.agenda);
   const ticket = ticketOf(outline, state, student);
   if (traits.ticket === 'open') return ticket;
   const isExtraTime =
     traits.ticket === 'finishing' &&
-    state.plan.slide === 0 &&
-    timeSince(state, state.plan.since ?? 0, now) < TICKET_GRACE_MS;
-  if (!isExtraTime || !isGradedByTicket(state, state.meeting)) return null;
+    state.agenda.slide === 0 &&
+    timeSince(state, state.agenda.since ?? 0, now) < TICKET_GRACE_MS;
+  if (!isExtraTime || !isGradedByTicket(state, state.sitting)) return null;
   return isFinishing(outline, state, ticket) ? ticket : null;
 }
 
 /** Whether the student has questions left in a ticket they were shown. The first scheme drops a short one they haven't begun. */
 export function isFinishing(outline: Outline, state: MeetingsState, ticket: Quiz): boolean {
-  const counted = state.term.counted?.[state.meeting];
+  const counted = state.term.counted?.[state.sitting];
   const { length } = answersTo(state, ticket);
   const hasBegun = length > 0 || 'scheme' in sittingScheme(state);
   const isOn = counted === undefined ? ticketContents(outline, state).fixed : (counted.ticket ?? hasBegun);
@@ -65,15 +65,15 @@ function sealing(state: MeetingsState, { own }: Quiz): readonly MeetingsEvent[] 
   return isNew ? [{ type: 'keys-sealed', meeting }] : [];
 }
 
-function fixing({ term, meeting }: MeetingsState, { size, own, concepts, isFocused }: Quiz): readonly MeetingsEvent[] {
-  if (term.ticketSizes[meeting] !== undefined) return [];
+function fixing({ term, sitting }: MeetingsState, { size, own, concepts, isFocused }: Quiz): readonly MeetingsEvent[] {
+  if (term.ticketSizes[sitting] !== undefined) return [];
   return [{ type: 'ticket-begun', size, ...(isFocused && { concepts }), ...(own.length > 0 && { questions: own }) }];
 }
 
 export function closeTicket(outline: Outline, state: MeetingsState, now: number): readonly MeetingsEvent[] {
-  const who = [...state.students.keys()];
+  const who = [...state.present.keys()];
   const anybodyTookPart = who.some((student) => answersTo(state, ticketOf(outline, state, student)).length > 0);
-  const current = { activity: 'ticket', since: state.plan.since } as const;
+  const current = { activity: 'ticket', since: state.agenda.since } as const;
   return closeActivity(state, current, now, { who, anybodyTookPart }, recordTicketOffer(outline, state, who));
 }
 
@@ -85,7 +85,7 @@ export function recordTicketOffer(
 ): readonly MeetingsEvent[] {
   const tickets = who.map((student) => ticketOf(outline, state, student));
   const isAnswered = tickets.some((quiz) => answersTo(state, quiz).length > 0);
-  const scope = { meeting: state.meeting };
+  const scope = { meeting: state.sitting };
   const unanswered = tickets.flatMap((quiz): MeetingsEvent[] => {
     if (answersTo(state, quiz).length > 0) return [];
     const evidence = generatedIn(posedIn(state, quiz).slice(0, 1))
@@ -106,24 +106,24 @@ export function recordTicketOffer(
 }
 
 export function ticketOf(outline: Outline, state: MeetingsState, student: Student): Quiz {
-  const { meeting } = state;
+  const { sitting } = state;
   const { size, own, concepts: named } = ticketContents(outline, state);
   const isFocused = named.length > 0;
   const [concepts, spread] = isFocused ? [named, coveringBlueprint] : [conceptsOf(outline), conceptBlueprint];
   return {
     purpose: 'ticket',
-    scope: { meeting },
+    scope: { meeting: sitting },
     who: student,
     student,
-    sitting: meeting,
+    sitting,
     ...sittingScheme(state),
     concepts,
-    ...generatorField(state.plan.generator),
+    ...generatorField(state.agenda.generator),
     isIntroductory: () => isFirstMeetingOn(state, outline.id, sittingOf(state).meeting),
     isFocused,
     size,
     own,
-    blueprint: isGradedByTicket(state, meeting)
+    blueprint: isGradedByTicket(state, sitting)
       ? (protocols) => spread(protocols, concepts, size - own.length, sittingOf(state).meeting - 1)
       : null,
   };

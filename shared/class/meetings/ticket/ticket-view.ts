@@ -32,9 +32,16 @@ const TICKETS = memo<TicketView>();
 
 /** `holders`: one for each student in the meeting. */
 export function ticketView(outline: Outline, state: MeetingsState, holders: readonly TicketHolder[]): TicketView {
-  const { portfolio, meeting, settings, term } = state;
+  const { portfolio, sitting, settings, term } = state;
   return TICKETS(
-    [holders, workIn(portfolio, { meeting }), settings, ticketContents(outline, state), state.quizzes, term.counted],
+    [
+      holders,
+      workIn(portfolio, { meeting: sitting }),
+      settings,
+      ticketContents(outline, state),
+      state.quizzes,
+      term.counted,
+    ],
     () => countTickets(outline, state, holders),
   );
 }

@@ -24,7 +24,7 @@ import {
 import type { PeopleState } from '../types.ts';
 
 /** What devices are looked up in. */
-export interface Enrolled<State extends PeopleState = PeopleState> {
+export interface DeviceLookup<State extends PeopleState = PeopleState> {
   readonly state: State;
   readonly register: Register;
   readonly tokenHash: (link: string) => string;
@@ -47,10 +47,10 @@ export interface Device {
 }
 
 /** Null if the token is no student's. */
-export function deviceIn(enrolled: Enrolled, token: string): Device | null {
-  const { state, register } = enrolled;
-  const linked = linksIn(enrolled).get(token);
-  const id = linked ?? indexOf(register).byToken.get(token) ?? arrivalOf(enrolled, token);
+export function deviceIn(lookup: DeviceLookup, token: string): Device | null {
+  const { state, register } = lookup;
+  const linked = linksIn(lookup).get(token);
+  const id = linked ?? indexOf(register).byToken.get(token) ?? arrivalOf(lookup, token);
   const record = recordOf(register, id ?? '');
   const part = record?.parts.find((one) => one.id === id);
   if (!record || !part) return null;
@@ -58,7 +58,7 @@ export function deviceIn(enrolled: Enrolled, token: string): Device | null {
   const hasProof = isLink || part.devices?.some((one) => one.token === token && one.proof) === true;
   const found = { token, hasProof, record, part };
   // A link inherits nothing until its student has said whether the work under their name is theirs.
-  if (isLink && !isConfirmed(enrolled, record)) {
+  if (isLink && !isConfirmed(lookup, record)) {
     const nothing = { ...record, pseudonyms: [] };
     return { ...found, own: nothing, held: nothing, student: null };
   }
@@ -108,12 +108,12 @@ export const isProvisional = (part: Pick<StoredRecord, 'unknown' | 'untold'> | n
 const LINKS = memo<ReadonlyMap<string, RecordId>>();
 
 /** The stored records that have a link, by its hash. */
-export function linksIn({ register, tokenHash }: Enrolled): ReadonlyMap<string, RecordId> {
+export function linksIn({ register, tokenHash }: DeviceLookup): ReadonlyMap<string, RecordId> {
   const { byLink } = indexOf(register);
   return LINKS([byLink], () => new Map([...byLink].map(([link, id]) => [tokenHash(link), id])));
 }
 
-function arrivalOf({ state, register }: Enrolled, token: string): RecordId | undefined {
+function arrivalOf({ state, register }: DeviceLookup, token: string): RecordId | undefined {
   return partWith(register, studentByToken(state, token) ?? '')?.id;
 }
 
@@ -148,20 +148,20 @@ function withoutProof(paired: StudentRecord, part: StoredRecord): StudentRecord 
 
 /** Paired devices may have arrived as two students. They share one, preferably with a seat. */
 export function studentAmong(
-  { students, absent }: PeopleState,
+  { present, absent }: PeopleState,
   paired: StudentRecord,
   held: StudentRecord,
 ): Student | null {
-  const present = ({ pseudonyms }: StudentRecord) =>
-    pseudonyms.find((who) => students.get(who)?.place) ?? pseudonyms.find((who) => students.has(who));
+  const attending = ({ pseudonyms }: StudentRecord) =>
+    pseudonyms.find((who) => present.get(who)?.place) ?? pseudonyms.find((who) => present.has(who));
   const away = ({ pseudonyms }: StudentRecord) => pseudonyms.find((who) => absent.has(who));
-  return present(paired) ?? away(paired) ?? present(held) ?? away(held) ?? null;
+  return attending(paired) ?? away(paired) ?? attending(held) ?? away(held) ?? null;
 }
 
 /** Whether somebody has shown proof of being this student. Earlier releases recorded that only by making the link their token. */
-export function isConfirmed(enrolled: Enrolled, { parts, pseudonyms }: StudentRecord): boolean {
-  const { students, absent } = enrolled.state;
-  const cameByLink = (who: string): boolean => linksIn(enrolled).has(students.get(who)?.token ?? absent.get(who) ?? '');
+export function isConfirmed(lookup: DeviceLookup, { parts, pseudonyms }: StudentRecord): boolean {
+  const { present, absent } = lookup.state;
+  const cameByLink = (who: string): boolean => linksIn(lookup).has(present.get(who)?.token ?? absent.get(who) ?? '');
   return parts.some(({ confirmed }) => confirmed) || pseudonyms.some(cameByLink);
 }
 
@@ -181,26 +181,26 @@ export function isLockedOut({ locked }: PeopleState, { part, hasProof }: Device)
 }
 
 /** The hashes of the tokens of a stored record's devices, apart from its link. */
-export function tokensOf(enrolled: Enrolled, { pseudonyms, devices = [] }: StoredRecord): readonly string[] {
-  const { students, absent } = enrolled.state;
-  const arrived = pseudonyms.flatMap((who) => students.get(who)?.token ?? absent.get(who) ?? []);
+export function tokensOf(lookup: DeviceLookup, { pseudonyms, devices = [] }: StoredRecord): readonly string[] {
+  const { present, absent } = lookup.state;
+  const arrived = pseudonyms.flatMap((who) => present.get(who)?.token ?? absent.get(who) ?? []);
   const added = devices.map(({ token }) => token);
-  const isDevice = (token: string): boolean => !token.startsWith(REVOKED) && !linksIn(enrolled).has(token);
+  const isDevice = (token: string): boolean => !token.startsWith(REVOKED) && !linksIn(lookup).has(token);
   return [...new Set([...arrived, ...added])].filter(isDevice);
 }
 
 /** The hashes of the tokens of all a student's devices, and of their links. */
-export function tokensIn(enrolled: Enrolled, { parts }: StudentRecord): readonly string[] {
-  return parts.flatMap((part) => [...tokensOf(enrolled, part), ...(part.link ? [enrolled.tokenHash(part.link)] : [])]);
+export function tokensIn(lookup: DeviceLookup, { parts }: StudentRecord): readonly string[] {
+  return parts.flatMap((part) => [...tokensOf(lookup, part), ...(part.link ? [lookup.tokenHash(part.link)] : [])]);
 }
 
 /** Begins a value that replaces a student's token in the log. It is no token's hash. */
 export const REVOKED = 'revoked ';
 
 /** One pseudonym for each holder in the record who has a device without proof. */
-export function unapprovedIn(enrolled: Enrolled, record: StudentRecord): readonly string[] {
+export function unapprovedIn(lookup: DeviceLookup, record: StudentRecord): readonly string[] {
   const parts = record.parts.filter((part) =>
-    tokensOf(enrolled, part).some((token) => deviceIn(enrolled, token)?.hasProof === false),
+    tokensOf(lookup, part).some((token) => deviceIn(lookup, token)?.hasProof === false),
   );
   return [...new Set(parts.flatMap((part) => pairedWith(record, part).pseudonyms.slice(0, 1)))];
 }
@@ -218,11 +218,11 @@ export function withDevices(register: Register, id: RecordId, tokens: readonly s
 }
 
 /** Gives proof to this pseudonym's devices. Each stays with its own stored record, so that undoing a merge takes it along. */
-export function withApproval(enrolled: Enrolled, who: string): Register {
-  const { register } = enrolled;
+export function withApproval(lookup: DeviceLookup, who: string): Register {
+  const { register } = lookup;
   const parts = partsOfDevice(register, who);
   const known = withFields(register, parts, { unknown: undefined, doubt: undefined });
-  return parts.reduce((now, one) => withDevices(now, one.id, tokensOf(enrolled, one), true), known);
+  return parts.reduce((now, one) => withDevices(now, one.id, tokensOf(lookup, one), true), known);
 }
 
 export function withoutToken(register: Register, token: string | undefined): Register {

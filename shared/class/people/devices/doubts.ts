@@ -1,19 +1,23 @@
 /** What students can say about the work under a name. None of it takes work away, which only the teaching team can do. */
-import { withHoldingsMoved } from '../records/merges.ts';
+import { withOwnershipMoved } from '../records/merges.ts';
 import {
   addedTo,
   holderOf,
   recordOf,
   withFields,
   withRecords,
-  type Holding,
+  type DeviceOwnership,
   type Register,
   type StoredRecord,
 } from '../records/records.ts';
 import { grouped } from '../../base/collections.ts';
 
 /** Raises the flag on every cell in which these stored records have work, even if somebody has looked at it before. */
-export function withDoubt(register: Register, doubted: readonly StoredRecord[], doubt: Holding['doubt']): Register {
+export function withDoubt(
+  register: Register,
+  doubted: readonly StoredRecord[],
+  doubt: DeviceOwnership['doubt'],
+): Register {
   const pseudonyms = doubted.flatMap((part) => part.pseudonyms);
   const parts = recordOf(register, doubted[0]?.id ?? '')?.parts ?? [];
   const unseen = (part: StoredRecord): StoredRecord['settled'] =>
@@ -41,7 +45,7 @@ export function withUnknown(register: Register, parts: readonly StoredRecord[]):
   return [...grouped(parts, (part) => [holderOf(part)])].reduce((now, [holder, paired]) => {
     const isLinked = record.parts.some((one) => holderOf(one) === holder && (one.link ?? one.id === record.id));
     return isLinked
-      ? withHoldingsMoved(now, paired, (moved) => ({ ...moved, ...addedTo(record), unknown: true }))
+      ? withOwnershipMoved(now, paired, (moved) => ({ ...moved, ...addedTo(record), unknown: true }))
       : withFields(now, paired, { unknown: true });
   }, register);
 }

@@ -8,7 +8,7 @@ import {
   tokensOf,
   withoutToken,
   type Device,
-  type Enrolled,
+  type DeviceLookup,
 } from './devices.ts';
 import { identify, isNameInUse, type SelfIdentification, type TypedNames } from '../roster/identify.ts';
 import {
@@ -20,7 +20,7 @@ import {
   rosterOf,
   withoutPseudonyms,
   withRecords,
-  type Holding,
+  type DeviceOwnership,
   type Register,
   type StoredRecord,
   type StudentRecord,
@@ -35,7 +35,7 @@ export interface Newcomer {
   /** The stored record that gets the pseudonym. If it is null, a new one is made. */
   readonly part: StoredRecord | null;
   /** What is noted in that record. */
-  readonly fields?: Holding & Pick<StoredRecord, 'apart' | 'into' | 'rank' | 'added' | 'joined'>;
+  readonly fields?: DeviceOwnership & Pick<StoredRecord, 'apart' | 'into' | 'rank' | 'added' | 'joined'>;
 }
 
 export interface Introduction extends SelfIdentification {
@@ -64,13 +64,13 @@ export interface WorkLookup {
 const MAX_ADDED = { all: 64, idle: 5 };
 
 export function placeName(
-  enrolled: Enrolled,
+  lookup: DeviceLookup,
   typed: TypedNames,
   said: Introduction,
   joined: Joined,
   work: WorkLookup,
 ): Placement {
-  const { state, register } = enrolled;
+  const { state, register } = lookup;
   const { name, namesake = false, returning } = said;
   const identity = identify(register, typed, said);
   if (identity.is !== 'settled') return identity;
@@ -78,7 +78,7 @@ export function placeName(
   if (state.listedOnly && identity.identified !== null && identity.fits.length === 0) return { is: 'unlisted' };
   const named = identity.fits.length === 0 && identity.identified ? [identity.identified] : identity.fits;
   const fits = named.filter((record) => isAdmissible(state, record));
-  const isUsed = (record: StudentRecord): boolean => record.pseudonyms.length > 0 || isConfirmed(enrolled, record);
+  const isUsed = (record: StudentRecord): boolean => record.pseudonyms.length > 0 || isConfirmed(lookup, record);
   const used = namesake && !identity.isProven ? [] : fits.filter(isUsed);
   const free = fits.find((record) => !isUsed(record));
   const since = work.assignmentCount || undefined;
@@ -94,7 +94,7 @@ export function placeName(
   if (mustAsk && !namesake && (isTold || (identity.identified === null && !identity.isProven)))
     return { is: 'taken', by: used };
   const added = { name, record, part: null, fields: { ...addedTo(record), since, joined } };
-  if (hasNoDevice(enrolled, record)) return { ...added, is: 'first' };
+  if (hasNoDevice(lookup, record)) return { ...added, is: 'first' };
   const fields = { ...added.fields, unknown: true, untold: !isTold || undefined } as const;
   // A device that was just evicted is in the register until its deletion is durable.
   const others = record.parts.filter((part) => part.added && !part.pseudonyms.some((who) => state.deleted.has(who)));
@@ -107,18 +107,18 @@ export function placeName(
 }
 
 /** Earlier releases gave no lasting token for homework, so a student who never came to a meeting has work but no device. */
-export function hasNoDevice(enrolled: Enrolled, record: StudentRecord): boolean {
+export function hasNoDevice(lookup: DeviceLookup, record: StudentRecord): boolean {
   const { parts, pseudonyms } = record;
   return (
     pseudonyms.every((who) => who.startsWith('p')) &&
     parts.every(({ devices }) => devices === undefined) &&
-    !isConfirmed(enrolled, record)
+    !isConfirmed(lookup, record)
   );
 }
 
 /** Whether deleting these pseudonyms would lose no work, no attendance and no seat. */
 function isIdle(state: PeopleState, pseudonyms: readonly string[], hasWorked: (who: string) => boolean): boolean {
-  return pseudonyms.every((who) => !state.students.get(who)?.place && !hasWorked(who));
+  return pseudonyms.every((who) => !state.present.get(who)?.place && !hasWorked(who));
 }
 
 /** Whether nothing but its devices is stored about the student. */
@@ -130,22 +130,22 @@ function isPlain(record: StudentRecord): boolean {
 }
 
 /** Whether a device has done no more than look around, and nothing else depends on it. It needn't be its name's only one. */
-export function isDisposable(enrolled: Enrolled, { own, record, part, hasProof }: Device, work: WorkLookup): boolean {
+export function isDisposable(lookup: DeviceLookup, { own, record, part, hasProof }: Device, work: WorkLookup): boolean {
   const isWholeStudent = record.listed === null && own.pseudonyms.length === record.pseudonyms.length;
-  const isAlone = partsHeldWith(record, part).flatMap((one) => tokensOf(enrolled, one)).length === 1;
-  const isUnused = isIdle(enrolled.state, own.pseudonyms, work.hasBegunWork);
+  const isAlone = partsHeldWith(record, part).flatMap((one) => tokensOf(lookup, one)).length === 1;
+  const isUnused = isIdle(lookup.state, own.pseudonyms, work.hasBegunWork);
   return !hasProof && isAlone && isUnused && (!isWholeStudent || isPlain(record));
 }
 
 /** Whether every place is taken. A student with several devices takes one. */
-export function isClassFull(enrolled: Enrolled, mostStudents: number): boolean {
-  const { state } = enrolled;
+export function isClassFull(lookup: DeviceLookup, mostStudents: number): boolean {
+  const { state } = lookup;
   // Students who have left free their places, but their records remain, so the number who have left is limited too.
   if (state.left.size >= 2 * mostStudents) return true;
-  return state.students.size + state.absent.size >= mostStudents && placeHolders(enrolled).length >= mostStudents;
+  return state.present.size + state.absent.size >= mostStudents && placeHolders(lookup).length >= mostStudents;
 }
 
-function placeHolders({ state, register }: Enrolled): readonly StudentRecord[] {
+function placeHolders({ state, register }: DeviceLookup): readonly StudentRecord[] {
   return recordsIn(register).filter(({ pseudonyms }) => pseudonyms.some((who) => isStudent(state, who)));
 }
 
@@ -153,10 +153,10 @@ function placeHolders({ state, register }: Enrolled): readonly StudentRecord[] {
  * In a full class with a roster, the earliest idle guest makes room for any newcomer. Otherwise made-up names could fill the class,
  * and then show who is on the roster by who still gets in.
  */
-export function idleGuestIn(enrolled: Enrolled, work: WorkLookup): StudentRecord | null {
-  if (rosterOf(enrolled.register).length === 0) return null;
+export function idleGuestIn(lookup: DeviceLookup, work: WorkLookup): StudentRecord | null {
+  if (rosterOf(lookup.register).length === 0) return null;
   return (
-    placeHolders(enrolled).find((one) => isPlain(one) && isIdle(enrolled.state, one.pseudonyms, work.hasWorked)) ?? null
+    placeHolders(lookup).find((one) => isPlain(one) && isIdle(lookup.state, one.pseudonyms, work.hasWorked)) ?? null
   );
 }
 

@@ -1,16 +1,16 @@
 /** Makes two devices one student's, once the second has entered a code that the first shows. */
-import { deviceIn, withDevices, withoutToken, type Device, type Enrolled } from './devices.ts';
+import { deviceIn, withDevices, withoutToken, type Device, type DeviceLookup } from './devices.ts';
 import { holderOf, partsHeldWith, withFields, type Register, type StoredRecord } from '../records/records.ts';
 
 /** Gives the device with `token` all that the issuer has. If it has worked under the same name, both then share their work. */
 export function withPairing(
-  enrolled: Enrolled,
+  lookup: DeviceLookup,
   issuerToken: string,
   token: string,
 ): Register | 'bad-pin' | 'other-student' {
-  const { register } = enrolled;
-  const issuer = deviceIn(enrolled, issuerToken);
-  const device = deviceIn(enrolled, token);
+  const { register } = lookup;
+  const issuer = deviceIn(lookup, issuerToken);
+  const device = deviceIn(lookup, token);
   if (issuer === null) return 'bad-pin';
   if (device === null) return withDevices(withoutToken(register, token), issuer.part.id, [token], issuer.hasProof);
   if (device.record !== issuer.record) return 'other-student';

@@ -4,7 +4,7 @@ import { pruneReplacements } from './adjustments.ts';
 import { trustOf } from '../devices/devices.ts';
 import {
   addedTo,
-  NO_HOLDING,
+  NO_DEVICE_OWNERSHIP,
   partsOfDevice,
   partWith,
   PRECEDENCE,
@@ -12,7 +12,7 @@ import {
   withFields,
   withoutPseudonyms,
   withRecords,
-  type Holding,
+  type DeviceOwnership,
   type Register,
   type StoredRecord,
   type StudentRecord,
@@ -27,7 +27,7 @@ export function mergeRecords(register: Register, from: StudentRecord, into: Stud
   return withDevicesReturned(mergeRecordInto(register, gone, kept), kept.id);
 }
 
-const wasTakenFrom = (register: Register, { taken }: Holding, id: RecordId): boolean =>
+const wasTakenFrom = (register: Register, { taken }: DeviceOwnership, id: RecordId): boolean =>
   recordOf(register, taken?.from ?? '')?.id === id;
 
 /** Notes where a device is taken from, unless it has been taken from somebody else before. */
@@ -58,7 +58,7 @@ export function mergeRecordInto(register: Register, from: StudentRecord, into: S
 }
 
 /** Proof was for the student whom a device leaves. */
-const withoutProof = ({ devices }: Holding): Holding => ({
+const withoutProof = ({ devices }: DeviceOwnership): DeviceOwnership => ({
   devices: devices?.map(({ token }) => ({ token })),
   confirmed: undefined,
   doubt: undefined,
@@ -117,7 +117,7 @@ export function separatePseudonym(register: Register, who: string, now: Joined):
  * Takes the pseudonyms and devices of these stored records into ones of their own, which `place` completes. What the instructor has entered,
  * and any link, stay where they are.
  */
-export function withHoldingsMoved(
+export function withOwnershipMoved(
   register: Register,
   parts: readonly StoredRecord[],
   place: (moved: StoredRecord, first: RecordId) => StoredRecord,
@@ -131,13 +131,13 @@ export function withHoldingsMoved(
       first,
     ),
   );
-  const emptied = parts.map((part) => ({ ...part, ...NO_HOLDING, pseudonyms: [] }));
+  const emptied = parts.map((part) => ({ ...part, ...NO_DEVICE_OWNERSHIP, pseudonyms: [] }));
   return withRecords({ ...register, numbered }, [...emptied, ...moved]);
 }
 
 /** Gives a pseudonym's device, and those paired with it, to another student. Without one, they become a student of their own. */
 export function withWorkMoved(register: Register, who: string, to: StudentRecord | null, now: Joined): Register {
-  return withHoldingsMoved(register, partsOfDevice(register, who), (moved, first) => {
+  return withOwnershipMoved(register, partsOfDevice(register, who), (moved, first) => {
     const own = { ...moved, ...withoutProof(moved) };
     if (to !== null) return { ...own, ...addedTo(to), unknown: true, precedence: PRECEDENCE.moved };
     const whose = own.id === first ? ({ apart: true } as const) : ({ into: first, rank: 1, added: true } as const);

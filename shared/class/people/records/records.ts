@@ -25,7 +25,7 @@ import { indexOfAll, reindexed, type RegisterIndex } from './register-index.ts';
 import type { Activity } from '../../base/activities.ts';
 
 /** Who has done the work of a stored record's pseudonyms. All of it goes when the last pseudonym does. */
-export interface Holding {
+export interface DeviceOwnership {
   /** The hashes of its devices' tokens. The token with which a student arrived is in the log, and is here only with proof. */
   readonly devices?: readonly { readonly token: string; readonly proof?: true }[] | undefined;
   /** The stored record whose devices these are paired with. */
@@ -46,11 +46,11 @@ export interface Holding {
   readonly lockedOut?: true | undefined;
   /** The student from whom the instructor has taken it, and how it stood there. Giving it back restores that. */
   readonly taken?:
-    | (Pick<Holding, 'unknown' | 'untold' | 'doubt' | 'precedence'> & { readonly from: RecordId })
+    | (Pick<DeviceOwnership, 'unknown' | 'untold' | 'doubt' | 'precedence'> & { readonly from: RecordId })
     | undefined;
 }
 
-export const NO_HOLDING: Record<keyof Holding, undefined> = {
+export const NO_DEVICE_OWNERSHIP: Record<keyof DeviceOwnership, undefined> = {
   devices: undefined,
   holder: undefined,
   unknown: undefined,
@@ -76,7 +76,7 @@ export interface Settlement {
 }
 
 /** Merging only sets `into` and `rank`, so that undoing it restores both records exactly. */
-export interface StoredRecord extends AdjustmentHolder, Holding {
+export interface StoredRecord extends AdjustmentHolder, DeviceOwnership {
   readonly pseudonyms: readonly string[];
   /** The roster entry. It is kept after the student leaves the roster, so that a later upload can tell them from a namesake. */
   readonly entry?: RosterEntry | undefined;
@@ -169,7 +169,7 @@ export interface DeviceView {
   readonly who: string;
   readonly pseudonyms: readonly string[];
   readonly trust: Trust;
-  readonly doubt?: Holding['doubt'];
+  readonly doubt?: DeviceOwnership['doubt'];
   readonly work: readonly ColumnId[];
 }
 
@@ -398,7 +398,7 @@ export function partsOfDevice(register: Register, who: string): readonly StoredR
 }
 
 /** Sets the same fields in each of these stored records. */
-export function withFields(register: Register, parts: readonly StoredRecord[], fields: Holding): Register {
+export function withFields(register: Register, parts: readonly StoredRecord[], fields: DeviceOwnership): Register {
   return withRecords(
     register,
     parts.map((part) => ({ ...part, ...fields })),
@@ -420,7 +420,7 @@ export function withoutPseudonyms(register: Register, gone: readonly string[]): 
     .flatMap((owner) => owner.parts)
     .filter(({ pseudonyms }) => remaining(pseudonyms).length < pseudonyms.length)
     .map((part) => ({ ...part, pseudonyms: remaining(part.pseudonyms) }))
-    .map((part) => (part.pseudonyms.length === 0 ? { ...part, ...NO_HOLDING } : part));
+    .map((part) => (part.pseudonyms.length === 0 ? { ...part, ...NO_DEVICE_OWNERSHIP } : part));
   const spent = changed.filter(({ added, pseudonyms }) => added && pseudonyms.length === 0);
   const removed = [...spent, ...owners.filter(isEmpty).flatMap((owner) => owner.parts)];
   return withRecords(

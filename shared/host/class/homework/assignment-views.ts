@@ -137,8 +137,8 @@ export function lessonCard(lesson: Lesson) {
   return { lesson: { ...forPlayers(examOf(lesson)), ...cast }, seats: lesson.seats };
 }
 
-function leftOutIn({ marking }: HomeworkState, number: number): Pick<AssignmentCard, 'leftOut'> {
-  return marking.leftOut.includes(homeworkColumnId(number)) ? { leftOut: true } : {};
+function leftOutIn({ gradebook }: HomeworkState, number: number): Pick<AssignmentCard, 'leftOut'> {
+  return gradebook.leftOut.includes(homeworkColumnId(number)) ? { leftOut: true } : {};
 }
 
 /** An extension never shortens a student's time. */

@@ -93,10 +93,10 @@ export class Attempts {
       const reason = attemptRefusal(this.#log.decided, wish);
       const game = this.#gameFor(request, assignmentIn(this.#log.state, number));
       if (reason !== null || game === null) return refused(reason ?? 'unknown-assignment');
-      const { link, code } = this.#log.state;
+      const { ownerTokenHash, code } = this.#log.state;
       const { lesson, isSent } = game;
       const settings = lessonRoomSettings(playedIn(this.#deps.protocols, lesson), examOf(lesson), isSent);
-      const room = await rooms.open(settings, { code, link, attempt: number });
+      const room = await rooms.open(settings, { code, link: ownerTokenHash, attempt: number });
       // Somebody else may have taken the last free attempt meanwhile.
       if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Somebody else may also have taken the name or the next pseudonym.
@@ -154,7 +154,7 @@ export class Attempts {
 
   /** Reconciles the room with the attempt, and starts its game once everyone is there. */
   async settle(room: Room, { person, token, role }: Attempt): Promise<Refused | null> {
-    room.classControl.rekeyHost(this.#log.state.link);
+    room.classControl.rekeyHost(this.#log.state.ownerTokenHash);
     for (const member of this.#log.decided.members.get(room.code)?.keys() ?? []) room.classControl.rekey(member, token);
     const [as, seat] = role === 'red' ? (['red', null] as const) : (['player', role] as const);
     const wanted = [{ student: person, token, as, seat }];

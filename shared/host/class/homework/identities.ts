@@ -12,7 +12,13 @@ import {
   trustOf,
   type Device,
 } from '#shared/class/people/devices/devices.ts';
-import { nextPerson, orphanedWork, personFor, personToContinue, type Doing } from '#shared/class/homework/persons.ts';
+import {
+  nextPerson,
+  orphanedWork,
+  personFor,
+  personToContinue,
+  type PersonLookup,
+} from '#shared/class/homework/persons.ts';
 import type { Introduction, Newcomer } from '#shared/class/people/devices/newcomers.ts';
 import { partIn, type StoredRecord, type StudentRecord } from '#shared/class/people/records/records.ts';
 import { refused, type Refused, type WireRefusal } from '#shared/wire/refusal.ts';
@@ -80,7 +86,7 @@ export class HomeworkIdentities {
     const part = sheet && partIn(record, sheet.person);
     if (sheet === null || record === null || part === null) return refused('bad-token');
     // After two devices are paired, they continue only one of their worksheets. A person without a name begins again.
-    const person = personToContinue(this.#doing(assignment), pairedWith(record, part));
+    const person = personToContinue(this.#personLookup(assignment), pairedWith(record, part));
     return person === sheet.person ? sheet : refused('bad-token');
   }
 
@@ -102,7 +108,7 @@ export class HomeworkIdentities {
     if (device !== null) return device.hasProof && wouldStart(device.record) ? this.#admission.confirm(device) : null;
     if ('as' in caller || decided.linksOnly) return null;
     const placed = this.#admission.place(caller, token);
-    if ('ok' in placed || placed.record === null || !orphanedWork(this.#doing(assignment), placed.record, token))
+    if ('ok' in placed || placed.record === null || !orphanedWork(this.#personLookup(assignment), placed.record, token))
       return null;
     if (!wouldStart(placed.record)) return null;
     this.#admission.evictFor(placed);
@@ -151,7 +157,7 @@ export class HomeworkIdentities {
   }
 
   #deviceOf(caller: Exclude<HomeworkCaller, { worksheet: string }>, token: string): Device | null {
-    return deviceIn(this.#personalData.enrolled(this.#log.decided), 'as' in caller ? caller.as : token);
+    return deviceIn(this.#personalData.deviceLookup(this.#log.decided), 'as' in caller ? caller.as : token);
   }
 
   #identityOn(device: Device, assignment: number): HomeworkIdentity | Refused {
@@ -167,7 +173,7 @@ export class HomeworkIdentities {
       held,
       isExpected: hasProof || record.listed !== null,
     };
-    const person = personFor(this.#doing(assignment), device);
+    const person = personFor(this.#personLookup(assignment), device);
     return person ? { ...identity, person } : { ...identity, person: nextPerson(decided), newcomer: { part, name } };
   }
 
@@ -198,9 +204,9 @@ export class HomeworkIdentities {
     await this.#personalData.set(person, this.#personalData.of(person));
   }
 
-  #doing(assignment: number): Doing {
+  #personLookup(assignment: number): PersonLookup {
     return {
-      ...this.#personalData.enrolled(this.#log.decided),
+      ...this.#personalData.deviceLookup(this.#log.decided),
       protocols: this.#deps.protocols,
       nameOf: this.#personalData.of,
       assignment,

@@ -74,10 +74,10 @@ export class DeviceCommands {
   async #approve(who: string, author: Authorship): Promise<Refused | null> {
     const { personalData, enrolment } = this.#class;
     const wasLockedOut = partIn(personalData.recordOf(who), who)?.lockedOut;
-    const refusal = await enrolment.tryEdit((enrolled) =>
-      recordOf(enrolled.register, who) === null
+    const refusal = await enrolment.tryEdit((lookup) =>
+      recordOf(lookup.register, who) === null
         ? 'unknown-student'
-        : signed(withApproval(enrolled, who), who, { ...author, action: 'approve' }),
+        : signed(withApproval(lookup, who), who, { ...author, action: 'approve' }),
     );
     if (refusal === null && wasLockedOut)
       this.#welcome(pairedWithPseudonym(personalData.register, who)?.pseudonyms ?? []);

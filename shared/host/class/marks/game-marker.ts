@@ -68,9 +68,9 @@ export class GameMarker {
 
   /** Games that end together are marked in one commit, because every commit rebuilds the view of every student. */
   async #markAll(wanted: readonly ((game: ClassGameEntry) => boolean)[]): Promise<void> {
-    const { played, marking } = this.#log.decided;
-    const due = (wanted.length === 0 ? [] : played).flatMap((game) => {
-      const entry = marking.games.get(game.session);
+    const { games, gradebook } = this.#log.decided;
+    const due = (wanted.length === 0 ? [] : games).flatMap((game) => {
+      const entry = gradebook.games.get(game.session);
       return entry?.marked === false && !game.gone && wanted.some((only) => only(game)) ? { game, ...entry } : [];
     });
     const read: ReadGame[] = [];
@@ -137,7 +137,7 @@ export class GameMarker {
     if (game.activity !== undefined) {
       // A battle that one student played is left out, because its result would say whether they erred.
       const { winner = null } = room.sets?.battles.find((one) => one.session === session && !one.alone) ?? {};
-      const isScored = winner !== null && scope.meeting === this.#log.decided.meeting;
+      const isScored = winner !== null && scope.meeting === this.#log.decided.sitting;
       const scored = isScored ? [{ type: 'battle-scored', activity: game.activity, winner } as const] : [];
       return [...observed, ...scored, ...this.#turnout(game, game.activity, scope, record, room, activity)];
     }
@@ -149,7 +149,7 @@ export class GameMarker {
       sight === 'red' ? !isCampaign || activity.red.acted : activity.seats.some(({ seat }) => seat === sight);
     const sights = new Map([...sightsIn(room)].filter(([, sight]) => hadTask(sight)));
     // In a stored class that played the march, a room may have played single nights instead.
-    const replacesNight = isNight(record.header) && this.#log.decided.plan.roads !== undefined;
+    const replacesNight = isNight(record.header) && this.#log.decided.agenda.roads !== undefined;
     const isCutShort = (isCampaign || replacesNight) && activity.lasted < SHORTEST_ACTIVITY_MS;
     const counted = activityByStudent(activity, students, sights).filter(({ acted }) => acted || !isCutShort);
     // A player who was stopped at every attempt has no move in the record, and neither has one who only had hunches.

@@ -31,11 +31,11 @@ export function helpFields(
   const { protocols, state } = week;
   const dealt = state.dealtWith.get(student);
   const dealtWith = dealt?.game ? { game: dealt.game } : {};
-  const everyone = workIn(state.portfolio, { meeting: state.meeting });
+  const everyone = workIn(state.portfolio, { meeting: state.sitting });
   const works = record?.pseudonyms.flatMap((who) => everyone.get(who) ?? []) ?? [];
   if (record === null || works.length === 0) return dealt ? { dealtWith } : {};
   // Homework counts only from the wrap-up on.
-  const { isWrapUp } = currentTraits(state.plan);
+  const { isWrapUp } = currentTraits(state.agenda);
   const inputs = [record, dealt, pastOf(week), isWrapUp, ticket.size, ticket.isDue, isListed, works.length, ...works];
   return FIELDS([work ?? partIn(record, student) ?? record, ...inputs], () => {
     const standings = standingsOfStudent(week, record);

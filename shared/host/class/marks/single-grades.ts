@@ -10,8 +10,8 @@ import type { ActivityDeps } from '../base/deps.ts';
 
 /** The grades that an earlier release showed for this class, from that release's games. Empty if none is finished. */
 export async function legacyGradesOf(deps: ActivityDeps, state: MarksState): Promise<LegacyGrades> {
-  const isOld = (session: string): boolean => !state.marking.games.has(session);
-  const played = state.played.filter(({ session, assignment }) => assignment === undefined && isOld(session));
+  const isOld = (session: string): boolean => !state.gradebook.games.has(session);
+  const played = state.games.filter(({ session, assignment }) => assignment === undefined && isOld(session));
   const found = await activityByGame(
     deps,
     state,
@@ -22,12 +22,12 @@ export async function legacyGradesOf(deps: ActivityDeps, state: MarksState): Pro
     return activity === null ? [] : [{ round, activity }];
   });
   if (games.length === 0) return {};
-  const oldAsks = (state.asks ?? []).filter(({ moments }) =>
+  const oldPolls = (state.polls ?? []).filter(({ moments }) =>
     Object.values(moments).every(({ session }) => isOld(session)),
   );
-  const asks = oldAsks.map(pollView);
-  const students = [...state.students.keys(), ...state.absent.keys(), ...state.left.keys()];
-  return Object.fromEntries(students.map((student) => [student, classGrade(student, games, asks)]));
+  const polls = oldPolls.map(pollView);
+  const students = [...state.present.keys(), ...state.absent.keys(), ...state.left.keys()];
+  return Object.fromEntries(students.map((student) => [student, classGrade(student, games, polls)]));
 }
 
 /** The grade of the best attempt under any of these pseudonyms. Null if there is no attempt. */

@@ -12,7 +12,7 @@ export async function activityByGame(
   sessions: readonly string[],
 ): Promise<Readonly<Record<string, readonly StudentActivity[] | null>>> {
   const games: Record<string, readonly StudentActivity[] | null> = {};
-  for (const played of state.played) {
+  for (const played of state.games) {
     if (played.gone || !sessions.includes(played.session)) continue;
     const found = await activityOfStudents(deps, state, played).catch(() => null);
     if (found !== 'on') games[played.session] = found;

@@ -40,7 +40,7 @@ export class TermTracker {
     const { decided } = this.#log;
     if (!decided.absent.has(student)) return;
     if (!sitsIn && isGuest(sittingOf(decided), this.#personalData.sectionOf(student))) {
-      this.#turnedAway.set(student, decided.meeting);
+      this.#turnedAway.set(student, decided.sitting);
       return;
     }
     this.#turnedAway.delete(student);
@@ -50,9 +50,9 @@ export class TermTracker {
   /** When a sitting's section is corrected, readmits the students who were wrongly kept out, if they are still connected. */
   readmit(before: MarksState): void {
     const { decided } = this.#log;
-    if (decided.meeting !== before.meeting || sittingOf(decided).section === sittingOf(before).section) return;
+    if (decided.sitting !== before.sitting || sittingOf(decided).section === sittingOf(before).section) return;
     for (const student of decided.absent.keys()) {
-      const hasCome = before.students.has(student) || this.#turnedAway.get(student) === decided.meeting;
+      const hasCome = before.present.has(student) || this.#turnedAway.get(student) === decided.sitting;
       if (hasCome && this.#presence.wasJustHere(student)) this.welcome(student);
     }
   }
@@ -61,12 +61,12 @@ export class TermTracker {
   callRoll(): void {
     const { decided } = this.#log;
     const presence = this.#presence;
-    if (decided.plan.since !== null) return;
+    if (decided.agenda.since !== null) return;
     // Before the first meeting, students can visit from home only through personal links.
     const hasLinks = (): boolean =>
       [...this.#personalData.register.stored.values()].some(({ link }) => link !== undefined);
-    if (decided.meeting === 1 && !hasLinks()) return;
-    const students = [...decided.students].flatMap(([student, { place }]) =>
+    if (decided.sitting === 1 && !hasLinks()) return;
+    const students = [...decided.present].flatMap(([student, { place }]) =>
       place === null && !presence.wasJustHere(student) ? [student] : [],
     );
     if (students.length > 0) void this.record({ type: 'went-home', students });
@@ -74,8 +74,8 @@ export class TermTracker {
 
   /** Marks disconnected students absent, unless they have a seat or have done the meeting's opening activity. */
   sendDisconnectedHome(): void {
-    const { students: present, portfolio, meeting } = this.#log.decided;
-    const work = workIn(portfolio, { meeting });
+    const { present, portfolio, sitting } = this.#log.decided;
+    const work = workIn(portfolio, { meeting: sitting });
     const students = [...present].flatMap(([student, { place }]) =>
       place === null && this.#presence.whereabouts(student).is !== 'here' && !work.has(student) ? [student] : [],
     );

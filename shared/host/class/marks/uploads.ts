@@ -20,7 +20,7 @@ export class GradebookUploads {
     command: UploadCommand,
     author: Authorship,
   ): Promise<{ readonly ok: true; readonly column: ColumnId } | Refused> {
-    const { uploads = [] } = this.#log.decided.marking;
+    const { uploads = [] } = this.#log.decided.gradebook;
     const column = command.type === 'add' ? uploadColumnId(uploads.length + 1) : command.column;
     const done = { ok: true, column } as const;
     if (command.type === 'set') return (await this.#log.record({ ...command, type: 'set-upload' })) ?? done;
@@ -43,7 +43,7 @@ export class GradebookUploads {
     const scale = outOf === undefined ? {} : { outOf };
     if (isRegisterFull(this.#personalData.register)) return refused('log-full');
     if (isStaleUpload(this.#personalData.register, column, marks)) return refused('changed-meanwhile');
-    const from = this.#log.decided.marking.uploads?.find(({ id }) => id === column)?.outOf ?? 100;
+    const from = this.#log.decided.gradebook.uploads?.find(({ id }) => id === column)?.outOf ?? 100;
     const refusal = await this.#log.record(
       command.type === 'add'
         ? { type: 'add-upload', title: command.title, ...scale }

@@ -37,7 +37,7 @@ export class ClassBattles {
   }
 
   get isOn(): boolean {
-    return gameKindIn(this.#log.decided.plan) === 'battles';
+    return gameKindIn(this.#log.decided.agenda) === 'battles';
   }
 
   /** Call it whenever somebody may have come, or lost their seat. It does nothing if nobody waits. */
@@ -46,8 +46,8 @@ export class ClassBattles {
       const fresh: string[] = [];
       const seating = () => seatWaiting(this.#outline, this.#log.decided, this.#attendance, fresh);
       // Limits the rooms, so that students who keep joining and leaving can't open ever more.
-      const mayOpen = ({ decided: { rooms, students }, writer }: MeetingsLog) =>
-        !writer.closed && rooms.length + fresh.length < students.size;
+      const mayOpen = ({ decided: { rooms, present }, writer }: MeetingsLog) =>
+        !writer.closed && rooms.length + fresh.length < present.size;
       let { events, lacking } = seating();
       // Somebody may arrive while the rooms are opened.
       while (lacking > 0 && mayOpen(this.#log)) {
@@ -83,12 +83,12 @@ export class ClassBattles {
     whereabouts: (student) => this.#presence.whereabouts(student).is,
     isAround: (student) => this.#presence.wasJustHere(student),
     isPlaying: (student, room) => {
-      const token = this.#log.decided.students.get(student)?.token ?? '';
+      const token = this.#log.decided.present.get(student)?.token ?? '';
       const isAway = this.#presence.whereabouts(student).awayFor * 1000 >= BOT_TAKEOVER_MS.absent;
       return !isAway && this.#deps.rooms.running(room)?.classControl.covers(token) !== true;
     },
     mayTake: (student, { room, seat }) => {
-      const token = this.#log.decided.students.get(student)?.token ?? '';
+      const token = this.#log.decided.present.get(student)?.token ?? '';
       return seat === null || this.#deps.rooms.running(room)?.classControl.mayTake(token, seat) !== false;
     },
   };
@@ -97,7 +97,7 @@ export class ClassBattles {
 /** The rules that each of a room's students has learnt, by their token. Null unless the sitting tracks that. */
 function learntIn(state: MeetingsState, room: string): ReadonlyMap<string, readonly RuleId[]> | null {
   if (!state.tracksRules) return null;
-  const work = workIn(state.portfolio, { meeting: state.meeting });
-  const students = [...state.students].filter(([, { place }]) => place?.room === room);
+  const work = workIn(state.portfolio, { meeting: state.sitting });
+  const students = [...state.present].filter(([, { place }]) => place?.room === room);
   return new Map(students.map(([student, { token }]) => [token, rulesLearnt(work.get(student)?.evidence ?? [])]));
 }

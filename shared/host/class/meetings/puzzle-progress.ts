@@ -41,7 +41,7 @@ export class PuzzleProgress {
   /** Records a report. False unless the student is in the meeting, and the moves are legal in its open puzzle. */
   report(state: MeetingsState, student: Student, report: PuzzleReport): boolean {
     const { puzzle, moves, lost } = report;
-    if (puzzle !== this.#follow(state) || !state.students.has(student)) return false;
+    if (puzzle !== this.#follow(state) || !state.present.has(student)) return false;
     if (moves.length > 0 && !isAttempt(this.#deps.protocols, puzzle, moves)) return false;
     const now = this.#deps.clock.now();
     const last = this.#reports.get(student) ?? { moves, movedAt: now, lostAt: null, setbacks: 0 };
@@ -59,7 +59,7 @@ export class PuzzleProgress {
   changes(state: MeetingsState, since = 0): AttemptChanges {
     const known = since > this.#revision ? 0 : since;
     const revision = (this.#revision += 1);
-    const students = this.#follow(state) === null ? [] : [...state.students.keys()];
+    const students = this.#follow(state) === null ? [] : [...state.present.keys()];
     const attempts = students.flatMap((student) => {
       const attempt = this.#attemptOf(state, student);
       const last = this.#read.get(student);
@@ -73,7 +73,7 @@ export class PuzzleProgress {
   /** Returns the open puzzle, and forgets the reports about any other. */
   #follow(state: MeetingsState): string | null {
     const puzzle = openPuzzle(meetingProtocol(this.#deps.protocols, state).outline, state);
-    const subject = `${state.meeting} ${puzzle}`;
+    const subject = `${state.sitting} ${puzzle}`;
     if (puzzle !== null && subject !== this.#subject) {
       this.#subject = subject;
       this.#reports.clear();
@@ -88,8 +88,8 @@ export class PuzzleProgress {
     const solution = currentWarmUp(state).solutions.get(student);
     if (solution !== undefined) return { ...who, status: 'solved', moves: solution };
     if (progress === undefined) {
-      const work = workIn(state.portfolio, { meeting: state.meeting }).get(student);
-      return { ...who, status: work?.activities[warmUpActivity(state.plan)] === true ? 'working' : 'not-begun' };
+      const work = workIn(state.portfolio, { meeting: state.sitting }).get(student);
+      return { ...who, status: work?.activities[warmUpActivity(state.agenda)] === true ? 'working' : 'not-begun' };
     }
     const why = whyStuck(progress, this.#deps.clock.now());
     return { ...who, moves: progress.moves, ...(why === undefined ? { status: 'working' } : { status: 'stuck', why }) };

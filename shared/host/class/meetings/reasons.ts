@@ -158,7 +158,7 @@ export class ClassReasons {
     const { state } = this.#log;
     const withVote = (reason: StoredReason): StoredReason => {
       const option = optionOf(state, reason);
-      const isFinal = state.discussions[reason.discussion - 1]?.meeting !== state.meeting;
+      const isFinal = state.discussions[reason.discussion - 1]?.meeting !== state.sitting;
       return isFinal && option !== reason.option ? { ...reason, option } : reason;
     };
     this.#rewrite((reason) => (isReasonKept(this.#log.state, reason) ? withVote(reason) : null)).catch(

@@ -72,7 +72,7 @@ export class ClassRooms {
 
   open(): Promise<Room> {
     const { code, decided } = this.#log;
-    return this.#deps.rooms.open(decided.settings.room, { code, link: decided.link, attempt: null });
+    return this.#deps.rooms.open(decided.settings.room, { code, link: decided.ownerTokenHash, attempt: null });
   }
 
   /** Null deletes the name. */
@@ -104,14 +104,14 @@ export class ClassRooms {
     );
     // Runs in parallel, as each room waits for its game's start to be stored. In sequence, each would cost a commit and new views.
     await Promise.all(concerned.map((code) => this.settle(code)));
-    if (this.#battles.isOn && (state.plan !== before.plan || state.students !== before.students))
+    if (this.#battles.isOn && (state.agenda !== before.agenda || state.present !== before.present))
       await this.#battles.seatWaiting();
   }
 
   /** During battles, a student who connects gets a seat, and their room may have been waiting for somebody to come. */
   async welcome(student: Student): Promise<void> {
     if (!this.#battles.isOn) return;
-    const place = this.#log.decided.students.get(student)?.place;
+    const place = this.#log.decided.present.get(student)?.place;
     if (place?.role === 'player') await this.settle(place.room);
     else await this.#battles.seatWaiting();
   }
@@ -132,7 +132,7 @@ export class ClassRooms {
       room.classControl.rekeyHost(NOBODY);
       return;
     }
-    room.classControl.rekeyHost(state.link);
+    room.classControl.rekeyHost(state.ownerTokenHash);
     // A room that started a game just before the settings changed gets them when that game is over.
     const { outline } = meetingProtocol(this.#deps.protocols, state);
     const settings = settingsFor(outline, state, code);
@@ -154,7 +154,7 @@ export class ClassRooms {
     room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#personalData.of(one.student) })));
     this.noteMembers(room, wanted);
     // Pause as soon as a pause is decided, but resume only once the resumption is durable.
-    if ([state, decided].some((one) => areGamesPaused(one.plan))) room.classControl.freeze();
+    if ([state, decided].some((one) => areGamesPaused(one.agenda))) room.classControl.freeze();
     else room.classControl.thaw();
     room.classControl.withhold(isAnswerSecret(state) || isAnswerSecret(decided));
     await this.#followStep(room, state);
@@ -166,14 +166,23 @@ export class ClassRooms {
     return (
       this.#inputsOf(after, room).some((input, i) => input !== inputs[i]) ||
       !isSameJson(placesOf(before).byRoom.get(room), placesOf(after).byRoom.get(room)) ||
-      after.played.slice(before.played.length).some((game) => game.room === room)
+      after.games.slice(before.games.length).some((game) => game.room === room)
     );
   }
 
   /** Everything that `settle` reads from the class's state, apart from a room's students. */
   #inputsOf(state: MeetingsState, room: string): readonly unknown[] {
-    const { link, settings, plan, round, rooms, missions, battles } = state;
-    return [link, settings, plan, round, rooms, isAnswerSecret(state), missions.get(room), battles?.get(room)];
+    const { ownerTokenHash, settings, agenda, round, rooms, nights, battles } = state;
+    return [
+      ownerTokenHash,
+      settings,
+      agenda,
+      round,
+      rooms,
+      isAnswerSecret(state),
+      nights.get(room),
+      battles?.get(room),
+    ];
   }
 
   /** Starts and ends the room's games as the current step requires. */
@@ -200,28 +209,28 @@ export class ClassRooms {
     const { outline } = meetingProtocol(this.#deps.protocols, decided);
     if (!startsNights(state, room.code) || !startsNights(decided, room.code) || !room.countdown.isReady) return;
     const after = classControl.session;
-    const set = state.missions.get(code);
+    const set = state.nights.get(code);
     if (set?.after === after) {
       // A step that an earlier release began may have no road.
       const played = set.road === undefined ? outline : outlineInPlay(this.#deps.protocols, state);
-      if (state.plan.preview && played.campaignOf !== undefined && classControl.announceNight(played, set))
+      if (state.agenda.preview && played.campaignOf !== undefined && classControl.announceNight(played, set))
         room.countdown.preview();
       else await classControl.beginNight(played, set);
       return;
     }
-    const present = [...decided.students.keys()].filter((student) => this.#presence.whereabouts(student).is === 'here');
+    const present = [...decided.present.keys()].filter((student) => this.#presence.whereabouts(student).is === 'here');
     const command = { type: 'next-mission', room: code, after, present } as const;
     if (decideNextNight(this.#deps.protocols, decided, command).length > 0) this.#log.runInternal(command);
   }
 
   /** A round's game starts with its agenda step and ends at a later one. A manually started game continues. */
   async #followAgenda(room: Room, state: MeetingsState): Promise<void> {
-    const { plan, played, round } = state;
-    const { since } = plan;
-    const last = played.findLast((one) => one.room === room.code);
-    if (since === null || plan.round !== round || plan.idle || areGamesPaused(plan)) return;
-    if (gameKindIn(plan) === 'single' && last?.round !== round) await room.classControl.begin(`round-${round}`);
-    if (currentTraits(plan).callsLastOrders && (last?.at ?? since) < since)
+    const { agenda, games, round } = state;
+    const { since } = agenda;
+    const last = games.findLast((one) => one.room === room.code);
+    if (since === null || agenda.round !== round || agenda.idle || areGamesPaused(agenda)) return;
+    if (gameKindIn(agenda) === 'single' && last?.round !== round) await room.classControl.begin(`round-${round}`);
+    if (currentTraits(agenda).callsLastOrders && (last?.at ?? since) < since)
       room.classControl.callDawn(CLASS_LAST_ORDERS_MS);
   }
 }

@@ -59,8 +59,8 @@ export class SentHints {
   }
 }
 
-function occasionOf({ meeting, plan, students, played }: MeetingsState, student: Student): string {
-  const place = students.get(student)?.place;
-  const game = place && played.findLast(({ room }) => room === place.room);
-  return [meeting, plan.at, place?.seat, game?.session].join(' ');
+function occasionOf({ sitting, agenda, present, games }: MeetingsState, student: Student): string {
+  const place = present.get(student)?.place;
+  const game = place && games.findLast(({ room }) => room === place.room);
+  return [sitting, agenda.at, place?.seat, game?.session].join(' ');
 }

@@ -65,7 +65,7 @@ export class TeamAccess {
       const teacher = teacherByToken(this.#log.state, tokenHash);
       return teacher !== null && this.#hosts(teacher, room) ? teacher : null;
     };
-    const { link: key } = this.#log.state;
+    const { ownerTokenHash: key } = this.#log.state;
     if (host() === null) return { key: tokenHash };
     if (tokenHash === key) return { key };
     const seesName = (member: string): boolean => {

@@ -8,7 +8,7 @@ import {
   isProvisional,
   leftAs,
   type Device,
-  type Enrolled,
+  type DeviceLookup,
 } from '#shared/class/people/devices/devices.ts';
 import { isIdentifierOf, isRespelling } from '#shared/class/people/roster/identify.ts';
 import {
@@ -72,7 +72,7 @@ export class Admission {
     const { decided } = this.#log;
     const { name } = said;
     const placed = placeName(
-      this.#personalData.enrolled(decided),
+      this.#personalData.deviceLookup(decided),
       this.#personalData.typed,
       said,
       this.joinedNow(),
@@ -104,13 +104,13 @@ export class Admission {
 
   /** Whether this token is a student's, or is about to be. */
   expects(token: string): boolean {
-    return deviceIn(this.#personalData.enrolled(this.#log.decided), token) !== null;
+    return deviceIn(this.#personalData.deviceLookup(this.#log.decided), token) !== null;
   }
 
   /** Joins a meeting by name. A retry after a lost response returns the same student. */
   async attend(said: Introduction, token: string): Promise<Student | Refused> {
     const { decided } = this.#log;
-    const known = deviceIn(this.#personalData.enrolled(decided), token);
+    const known = deviceIn(this.#personalData.deviceLookup(decided), token);
     const placed = this.place(said, token);
     if (known?.student) return this.#complete(known.student, 'ok' in placed ? { name: said.name, part: null } : placed);
     if (known !== null) return isLockedOut(decided, known) ? refused('class-locked') : this.bringIn(known);
@@ -144,16 +144,16 @@ export class Admission {
   }
 
   #checkSeats(): Refused | null {
-    return this.#log.decided.students.size < DEVICES_PER_PLACE * this.#deps.limits.students
+    return this.#log.decided.present.size < DEVICES_PER_PLACE * this.#deps.limits.students
       ? null
       : refused('class-full');
   }
 
   /** One who `isExpected` gets a place even if no idle guest can give one up. */
   #makeRoom(isExpected: boolean): Refused | null {
-    const enrolled = this.#personalData.enrolled(this.#log.decided);
-    if (!isClassFull(enrolled, this.#deps.limits.students)) return null;
-    const guest = idleGuestIn(enrolled, this.#hooks.workLookup());
+    const lookup = this.#personalData.deviceLookup(this.#log.decided);
+    if (!isClassFull(lookup, this.#deps.limits.students)) return null;
+    const guest = idleGuestIn(lookup, this.#hooks.workLookup());
     if (guest !== null) this.#log.runInternal({ type: 'deleted', who: guest.pseudonyms });
     return guest !== null || isExpected ? null : refused('class-full');
   }
@@ -168,7 +168,7 @@ export class Admission {
     const { decided } = this.#log;
     const known = studentByToken(decided, token);
     if (known !== null) return this.#complete(known, newcomer);
-    const student = back ?? `s${decided.arrived + 1}`;
+    const student = back ?? `s${decided.arrivalCount + 1}`;
     const arriving = this.#log.record({ type: 'arrive', token, student: back, fromHome });
     const isNew = this.#log.decided !== decided && back === null;
     if (isNew) this.#personalData.reserve(student, newcomer);
@@ -224,7 +224,7 @@ export class Admission {
   /** Forgets a device that has given up its name without doing anything under it. If it was all that made a student, they go too. */
   async dropName(device: Device): Promise<{ readonly dropped?: true } | Refused> {
     const { pseudonyms } = device.own;
-    if (!isDisposable(this.#personalData.enrolled(this.#log.decided), device, this.#hooks.workLookup())) return {};
+    if (!isDisposable(this.#personalData.deviceLookup(this.#log.decided), device, this.#hooks.workLookup())) return {};
     const refusal = await this.#log.record({ type: 'deleted', who: pseudonyms });
     if (refusal === null) await this.#personalData.forget(pseudonyms);
     return refusal ?? { dropped: true };
@@ -232,8 +232,8 @@ export class Admission {
 
   /** Notes that the student has shown their link, and settles what it inherits. */
   async confirm({ token: link }: Device, inheritance: Inheritance = {}): Promise<Refused | null> {
-    const shown = (enrolled: Enrolled): Register => withLinkShown(enrolled, link, inheritance);
-    if (shown(this.#personalData.enrolled()) === this.#personalData.register) return null;
+    const shown = (lookup: DeviceLookup): Register => withLinkShown(lookup, link, inheritance);
+    if (shown(this.#personalData.deviceLookup()) === this.#personalData.register) return null;
     const browser = this.#personalData.deviceWith(inheritance.token ?? '');
     const refusal = await this.#enrolment.tryEdit(shown);
     if (refusal === null && browser !== null) await this.#pairing.afterPairing(browser.own.pseudonyms);
@@ -247,12 +247,12 @@ export class Admission {
     const { record } = before;
     const name = nameIn(record, this.#personalData.of) ?? record.id;
     if (!isAdmissible(this.#log.decided, record)) return refused('not-on-roster', { name });
-    const isAsked = typedUnder(this.#personalData.enrolled(), before, inheritance.token).length > 0;
+    const isAsked = typedUnder(this.#personalData.deviceLookup(), before, inheritance.token).length > 0;
     const refusal = isAsked ? await this.confirm(before, inheritance) : null;
     if (refusal !== null) return refusal;
 
     const { decided } = this.#log;
-    const device = deviceIn(this.#personalData.enrolled(decided), token);
+    const device = deviceIn(this.#personalData.deviceLookup(decided), token);
     if (device === null) return refused('bad-personal-link');
     const back = leftAs(decided, device);
     const newcomer = { name, part: device.part, fields: { confirmed: true } } as const;

@@ -23,7 +23,13 @@ import { MAX_NAMES, sameName, withoutNumber } from '#shared/engine/room/names.ts
 import { refused, type Refused, type WireRefusal } from '#shared/wire/refusal.ts';
 import type { PersonalData } from './personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
-import { isConfirmed, linksIn, REVOKED, withoutDevices, type Enrolled } from '#shared/class/people/devices/devices.ts';
+import {
+  isConfirmed,
+  linksIn,
+  REVOKED,
+  withoutDevices,
+  type DeviceLookup,
+} from '#shared/class/people/devices/devices.ts';
 import {
   mergeRecordInto,
   mergeRecords,
@@ -67,7 +73,7 @@ export class Enrolment<Command = never> {
   /** Null deletes the name, here and in every room. */
   async rename(who: string, name: string | null): Promise<void> {
     await this.#personalData.set(who, name);
-    const token = this.#log.state.students.get(who)?.token;
+    const token = this.#log.state.present.get(who)?.token;
     if (token !== undefined) await this.#hooks.renameInRooms(token, name);
   }
 
@@ -168,7 +174,7 @@ export class Enrolment<Command = never> {
     const signOut = () => ({ type: 'signed-out', people: this.#personalData.recordOf(id)?.pseudonyms ?? [] }) as const;
     const record = this.#personalData.recordOf(id);
     // Whoever had the link could pair other devices, so all of them are signed out if it was ever used.
-    const isUsed = record !== null && isConfirmed(this.#personalData.enrolled(), record);
+    const isUsed = record !== null && isConfirmed(this.#personalData.deviceLookup(), record);
     const edit: Edit = (register) => {
       const relinked = withNewLinks(register, [recordOf(register, id) ?? []].flat(), newLink);
       return isUsed ? withoutDevices(relinked, id) : relinked;
@@ -216,12 +222,12 @@ export class Enrolment<Command = never> {
 
   /** An edit that may be refused. Edits are queued, so it is decided again on the register that it finally meets. */
   async tryEdit(
-    decide: (enrolled: Enrolled) => Register | WireRefusal,
+    decide: (lookup: DeviceLookup) => Register | WireRefusal,
     ...first: readonly PeopleInternalCommand[]
   ): Promise<Refused | null> {
     let refusal = null as Refused | null;
     const edit: Edit = (register) => {
-      const outcome = decide({ ...this.#personalData.enrolled(this.#log.decided), register });
+      const outcome = decide({ ...this.#personalData.deviceLookup(this.#log.decided), register });
       refusal = typeof outcome === 'string' ? refused(outcome) : null;
       return typeof outcome === 'string' ? register : outcome;
     };
@@ -254,7 +260,7 @@ export class Enrolment<Command = never> {
     const { decided } = this.#log;
     const isSame = (one: Register, id: RecordId, student: Student): boolean =>
       one.stored.get(id)?.link === before.stored.get(id)?.link && recordOf(one, id) === recordOf(one, student);
-    return [...linksIn({ ...this.#personalData.enrolled(decided), register: before })].flatMap(([token, id]) => {
+    return [...linksIn({ ...this.#personalData.deviceLookup(decided), register: before })].flatMap(([token, id]) => {
       const student = studentByToken(decided, token);
       const isLost = student !== null && recordOf(next, student) !== null && !isSame(next, id, student);
       return isLost ? this.#revoke([student]) : [];

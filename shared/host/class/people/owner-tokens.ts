@@ -41,7 +41,7 @@ export class OwnerTokens {
   async revoke(link: string): Promise<Refused | null> {
     if (!this.#owns(link)) return null;
     const ties = await accountTiesIn(this.#store, this.#log.code);
-    const isAdded = link !== this.#log.decided.link && this.#fromPassphrase(ties).includes(link);
+    const isAdded = link !== this.#log.decided.ownerTokenHash && this.#fromPassphrase(ties).includes(link);
     return isAdded ? this.#log.record({ type: 'remove-link', link }) : null;
   }
 
@@ -51,8 +51,8 @@ export class OwnerTokens {
 
   /** The log adds a campus account's token just like a passphrase's, so only the ties tell them apart. */
   #fromPassphrase(ties: readonly AccountTie[]): readonly string[] {
-    const { link, linkFromPassphrase, addedLinks = [] } = this.#log.decided;
-    const tokens = linkFromPassphrase ? [link, ...addedLinks] : addedLinks;
+    const { ownerTokenHash, linkFromPassphrase, addedLinks = [] } = this.#log.decided;
+    const tokens = linkFromPassphrase ? [ownerTokenHash, ...addedLinks] : addedLinks;
     return tokens.filter((token) => !ties.some((tie) => tie.link === token));
   }
 }

@@ -71,7 +71,7 @@ export class Pairing {
     const { personalData, enrolment } = this.#class;
     const joining = personalData.deviceWith(token)?.own.pseudonyms ?? [];
     const used = { type: 'pin-used', by, pin: this.#hashOf(pin), token } as const;
-    const refusal = await enrolment.tryEdit((enrolled) => withPairing(enrolled, by, token), used);
+    const refusal = await enrolment.tryEdit((lookup) => withPairing(lookup, by, token), used);
     if (refusal === null) await this.afterPairing(joining);
     return refusal;
   }
@@ -83,7 +83,7 @@ export class Pairing {
     if (paired === null) return;
     const kept = studentAmong(log.decided, paired, paired);
     const others = paired.pseudonyms.filter((who) => who !== kept);
-    const students = others.filter((who) => log.decided.students.has(who));
+    const students = others.filter((who) => log.decided.present.has(who));
     if (students.length > 0) await log.record({ type: 'went-home', students });
     presence.dismiss('moved', ({ who }) => others.includes(who));
     await enrolment.takeName(joined);
@@ -103,7 +103,7 @@ export class Pairing {
         ? [personalData.deviceWith(token)?.record]
         : personalData.typed.alike(name).map((who) => personalData.recordOf(who));
     const records = [...users, ...(identity?.is === 'settled' ? identity.fits : [])].flatMap((one) => one ?? []);
-    const tokens = new Set(records.flatMap((record) => tokensIn(personalData.enrolled(), record)));
+    const tokens = new Set(records.flatMap((record) => tokensIn(personalData.deviceLookup(), record)));
     return open.filter(([by]) => tokens.has(by));
   }
 

@@ -25,7 +25,7 @@ import { COLLEAGUE_ID } from '#shared/class/people/team.ts';
 import type { Section } from '#shared/class/base/sections.ts';
 import { sectionOf, sectionsIn } from '#shared/class/people/sections.ts';
 import { withFirstSections } from '#shared/class/people/roster/first-sections.ts';
-import { deviceIn, isProvisional, type Device, type Enrolled } from '#shared/class/people/devices/devices.ts';
+import { deviceIn, isProvisional, type Device, type DeviceLookup } from '#shared/class/people/devices/devices.ts';
 import { withNewcomer, type Newcomer } from '#shared/class/people/devices/newcomers.ts';
 import { withEarlierDevices } from '#shared/class/people/devices/earlier-devices.ts';
 import { NameIndex } from './typed-names.ts';
@@ -123,14 +123,14 @@ export class PersonalData {
   }
 
   /** What devices are looked up in. With `decided`, it includes the arrivals that are still being stored. */
-  enrolled(): Enrolled;
-  enrolled<State extends PeopleState>(state: State): Enrolled<State>;
-  enrolled(state = this.#log.state): Enrolled {
+  deviceLookup(): DeviceLookup;
+  deviceLookup<State extends PeopleState>(state: State): DeviceLookup<State>;
+  deviceLookup(state = this.#log.state): DeviceLookup {
     return { state, register: this.#register, tokenHash: this.#deps.ids.tokenHash };
   }
 
   deviceWith(tokenHash: string): Device | null {
-    return deviceIn(this.enrolled(), tokenHash);
+    return deviceIn(this.deviceLookup(), tokenHash);
   }
 
   /** What a device is called. Only proof gets the roster's spelling. */
@@ -287,5 +287,5 @@ export class PersonalData {
 }
 
 export function pseudonymsIn(state: PeopleState, inHomework: ReadonlySet<Person>): readonly string[] {
-  return [...state.students.keys(), ...state.absent.keys(), ...state.left.keys(), ...inHomework];
+  return [...state.present.keys(), ...state.absent.keys(), ...state.left.keys(), ...inHomework];
 }

@@ -63,8 +63,8 @@ export class TeamAccounts {
   }
 }
 
-function linkOf({ link, team }: PeopleState, id: TeacherId): string | undefined {
-  return id === OWNER.id ? link : team?.find((one) => one.id === id && !one.revoked)?.link;
+function linkOf({ ownerTokenHash, team }: PeopleState, id: TeacherId): string | undefined {
+  return id === OWNER.id ? ownerTokenHash : team?.find((one) => one.id === id && !one.revoked)?.link;
 }
 
 export async function accountTiesIn(store: Store, code: string): Promise<readonly AccountTie[]> {

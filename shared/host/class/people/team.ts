@@ -37,7 +37,7 @@ export class Team {
   /** Closes the class and its rooms to those whose access has just been withdrawn. */
   follow(before: PeopleState): void {
     const { state } = this.#log;
-    const isSameOwner = state.link === before.link && state.addedLinks === before.addedLinks;
+    const isSameOwner = state.ownerTokenHash === before.ownerTokenHash && state.addedLinks === before.addedLinks;
     if (isSameOwner && state.team === undefined) return;
     if (!isSameOwner || state.team !== before.team) {
       const isSignedOut = ({ teacher, token }: ClassViewer): boolean =>
@@ -45,7 +45,7 @@ export class Team {
       this.#presence.dismiss('removed', isSignedOut);
     }
     for (const { presence } of this.#rooms) presence.dismiss('removed', ({ deputy }) => deputy?.isValid() === false);
-    if (state.link !== before.link) this.renewPasses();
+    if (state.ownerTokenHash !== before.ownerTokenHash) this.renewPasses();
   }
 
   /** Makes deputies enter their rooms again, because a pass expires when the owner's link changes or the class is reloaded. */

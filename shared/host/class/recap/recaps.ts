@@ -19,7 +19,7 @@ import { protocolOfSitting } from '#shared/class/meetings/sittings.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
 import type { ClassDeps } from '../base/deps.ts';
-import { candidatesIn, tryMoments } from '../meetings/discussion-subject.ts';
+import { candidatesIn, tryMoments } from '../meetings/discussion-questions.ts';
 import {
   logUnreadable,
   partsOf,
@@ -89,10 +89,10 @@ export class Recaps {
   #digestsOf(sitting: number): Promise<Digests> {
     return this.#inTurn(async () => {
       const { writer } = this.#log;
-      const isOver = sitting < this.#log.state.meeting;
+      const isOver = sitting < this.#log.state.sitting;
       const stored = isOver ? await this.#read(sitting) : null;
       const known = stored ?? this.#current;
-      const games = await this.#gamesOf(sitting, known.games);
+      const games = await this.#gamesStatus(sitting, known.games);
       const isSame = games.size === known.games.size && [...games.keys()].every((one) => known.games.has(one));
       if (writer.closed || (isSame && (stored !== null || !isOver))) return { ...known, games };
       const digests = { games, moments: await this.#momentsIn(sitting, games) };
@@ -113,7 +113,7 @@ export class Recaps {
   }
 
   /** Digests the sitting's finished games that aren't `known` yet. */
-  async #gamesOf(sitting: number, known: Digests['games']): Promise<Digests['games']> {
+  async #gamesStatus(sitting: number, known: Digests['games']): Promise<Digests['games']> {
     const { archive, writer, state } = this.#log;
     const sessions = sessionsIn(state, { meeting: sitting });
     const games = new Map([...known].filter(([session]) => sessions.includes(session)));

@@ -51,7 +51,7 @@ export async function recapView(
     named[record.id] ??= nameIn(record, personalData.of);
     return record.id;
   };
-  const games = state.played.flatMap(({ session, at, roomNumber: room = 1, battle, night, gone }): RecapGame[] => {
+  const games = state.games.flatMap(({ session, at, roomNumber: room = 1, battle, night, gone }): RecapGame[] => {
     const digest = gone ? undefined : digests.get(session);
     const label = { ...(battle && { battle }), ...(night && { night }) };
     return digest === undefined ? [] : [{ session, at, room, ...label, ...withRecords(digest, recordOf) }];
@@ -108,20 +108,20 @@ function withRecords(digest: GameDigest, recordOf: RecordOf): GameDigest {
 }
 
 function whoCame(state: RecapState, sitting: number): readonly Student[] {
-  const present = sitting === state.meeting ? state.students.keys() : (state.term.ended[sitting - 1]?.unmarked ?? []);
+  const present = sitting === state.sitting ? state.present.keys() : (state.term.ended[sitting - 1]?.unmarked ?? []);
   return [...workIn(state.portfolio, { meeting: sitting }).keys(), ...present];
 }
 
 /** A game of the current sitting that has no digest is still being played, so it isn't missing. */
 function countMissing(state: RecapState, sitting: number, shown: readonly RecapGame[]): number {
-  const { played, expired, marking } = state;
-  const counted = played.filter(({ gone }) => gone || sitting < state.meeting);
+  const { games, expired, gradebook } = state;
+  const counted = games.filter(({ gone }) => gone || sitting < state.sitting);
   const scopes = [
-    ...counted.map((game) => scopeOfGame(marking, game)),
-    ...[...expired.keys()].flatMap((session) => marking.games.get(session)?.scope ?? []),
+    ...counted.map((game) => scopeOfGame(gradebook, game)),
+    ...[...expired.keys()].flatMap((session) => gradebook.games.get(session)?.scope ?? []),
   ];
   const all = scopes.filter((scope) => 'meeting' in scope && scope.meeting === sitting).length;
-  return sitting < state.meeting ? all - shown.length : all;
+  return sitting < state.sitting ? all - shown.length : all;
 }
 
 function countErring(protocols: Outlined, games: readonly RecapGame[], concept: Concept | null): number {

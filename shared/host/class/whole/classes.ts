@@ -63,7 +63,7 @@ export class Classes extends Registry<Classroom> {
     const rehearsal = kind !== 'real';
     const trialEnds = kind === 'trial' ? this.#deps.wallTime() + DAY_MS : undefined;
     const opened = await this.#opened.once(link, async () =>
-      this.#openNew({ link, passphrase: await passphrase(), settings, plan: steps, rehearsal, trialEnds }),
+      this.#openNew({ link, passphrase: await passphrase(), settings, agenda: steps, rehearsal, trialEnds }),
     );
     return 'ok' in opened ? opened : ((await this.find(opened.code)) ?? refused('unknown-class', opened));
   }

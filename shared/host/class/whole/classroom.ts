@@ -221,7 +221,7 @@ export class Classroom implements RegistryItem {
   }
 
   get agenda(): ShownAgenda {
-    return shownAgenda(this.state.plan);
+    return shownAgenda(this.state.agenda);
   }
 
   /** Every meeting with its agenda: past, current and prepared. */
@@ -246,15 +246,15 @@ export class Classroom implements RegistryItem {
   passFor(room: string, tokenHash: string): RoomAccess {
     // An attempt's room knows the attempt's own token, which may also be a device's.
     const student = this.state.rooms.includes(room) && this.personalData.deviceWith(tokenHash)?.student;
-    const key = student ? this.state.students.get(student)?.token : undefined;
+    const key = student ? this.state.present.get(student)?.token : undefined;
     return key === undefined ? this.access.passFor(room, tokenHash) : { key };
   }
 
   /** The tokens by which rooms knew the students whose work this device may see. */
   roomKeysOf(tokenHash: string): readonly string[] {
-    const { students, absent } = this.state;
+    const { present, absent } = this.state;
     const pseudonyms = this.personalData.deviceWith(tokenHash)?.own.pseudonyms ?? [];
-    return pseudonyms.flatMap((who) => students.get(who)?.token ?? absent.get(who) ?? []);
+    return pseudonyms.flatMap((who) => present.get(who)?.token ?? absent.get(who) ?? []);
   }
 
   #dashboardViewFor(teacher: Teacher | null, atServer: boolean): DashboardView | null {
@@ -289,7 +289,7 @@ export class Classroom implements RegistryItem {
   /** Runs an instructor's command. With `step`, it is refused at any other step. */
   teach(id: string, command: ClassCommand, answer: OnCommit, step?: string): Promise<void> {
     if (!this.gone) this.pictures.adopt(command);
-    const isInTime = step === undefined || step === stepId(shownAgenda(this.decided.plan));
+    const isInTime = step === undefined || step === stepId(shownAgenda(this.decided.agenda));
     const upgrade = isInTime ? upgradeAgenda(this.decided, command) : [];
     if (upgrade.length > 0) this.#log.append(null, () => upgrade);
     return this.#teaching.run({ id, instruction: prepareCommand(this.protocols, command), step }, answer);
@@ -403,28 +403,31 @@ export class Classroom implements RegistryItem {
   /** Runs after a durable change. Deletes what the log no longer refers to, and reconciles the rooms. */
   #changedFrom(before: ClassState): void {
     const { state } = this;
-    const isSamePeople = state.students === before.students && state.absent === before.absent;
+    const isSamePeople = state.present === before.present && state.absent === before.absent;
     for (const [student, token] of isSamePeople ? [] : everyStudent(before)) {
-      const now = state.students.get(student)?.token ?? state.absent.get(student);
+      const now = state.present.get(student)?.token ?? state.absent.get(student);
       // This runs before the rooms are reconciled, so the old connections learn why they were dismissed.
       if (now !== undefined && now !== token) this.presence.dismissStudent(student);
       // A student who has left can be back, under a new token, before the next views are sent.
       if (now === undefined) this.presence.dismiss('removed', ({ who }) => who === student);
     }
     const hasLostVotes = state.deleted !== before.deleted || state.discussions.length < before.discussions.length;
-    if (hasLostVotes || state.meeting !== before.meeting) this.reasons.reconcile();
-    if (state.meeting > before.meeting) this.recaps.prepare(before.meeting);
+    if (hasLostVotes || state.sitting !== before.sitting) this.reasons.reconcile();
+    if (state.sitting > before.sitting) this.recaps.prepare(before.sitting);
     this.#forgetGone(before).catch((error: unknown) => {
       this.#deps.log.error({ error, class: this.code }, 'failed to delete a name');
     });
     if (state.attempts !== before.attempts) this.attempts.revoke(before);
     this.team.follow(before);
-    if (before.link !== '' && (state.link !== before.link || state.team !== before.team)) {
+    if (
+      before.ownerTokenHash !== '' &&
+      (state.ownerTokenHash !== before.ownerTokenHash || state.team !== before.team)
+    ) {
       this.teamAccounts.prune().catch((error: unknown) => {
         this.#deps.log.error({ error, class: this.code }, 'failed to delete an untied account');
       });
     }
-    if (state.link !== before.link) this.attempts.rekey(state.link);
+    if (state.ownerTokenHash !== before.ownerTokenHash) this.attempts.rekey(state.ownerTokenHash);
     this.#rooms
       .settleAll(before)
       .catch((error: unknown) => {
@@ -440,7 +443,7 @@ export class Classroom implements RegistryItem {
   async #forgetGone(before: ClassState): Promise<void> {
     const { state } = this;
     const isErased =
-      state.played !== before.played && [...before.attempts.keys()].some((room) => !state.attempts.has(room));
+      state.games !== before.games && [...before.attempts.keys()].some((room) => !state.attempts.has(room));
     if (state.deleted === before.deleted && state.assignments === before.assignments && !isErased) return;
     const deleted = [...state.deleted].filter((who) => !before.deleted.has(who));
     const people = peopleIn(this.decided);

@@ -33,7 +33,7 @@ export class ClassDowntime {
 
   /** Logs a time in which the server didn't run, if a step was in progress. Without `to`, it lasts until the class is next loaded. */
   noteStandstill({ from, to }: { readonly from: number; readonly to?: number }): void {
-    const { since } = this.#log.decided.plan;
+    const { since } = this.#log.decided.agenda;
     if (since === null || from - since > LONGEST_STEP_MS) return;
     const resumed = to === undefined ? [] : [{ type: 'server-resumed', at: to } as const];
     this.#log.append(null, () => [{ type: 'server-stopped', at: from }, ...resumed]);

@@ -22,7 +22,7 @@ export function limitWarnings(
   const all: readonly LimitWarning[] = [
     { limit: 'size', ...percent(size / limits.classLog) },
     { limit: 'disk', ...percent(diskShare?.() ?? 0) },
-    { limit: 'students', used: state.students.size + state.absent.size, most: limits.students },
+    { limit: 'students', used: state.present.size + state.absent.size, most: limits.students },
     { limit: 'assignments', used: homeworkCount(state), most: MAX_ASSIGNMENTS },
     { limit: 'lessons', used: state.lessons.size, most: MAX_LESSONS },
     ...kept.flatMap(({ assignment, open, attempts: used }) =>

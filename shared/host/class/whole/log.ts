@@ -114,7 +114,7 @@ export class WholeLog implements ClassLog<ClassState, ClassEvent, InternalClassC
   constructor(code: string, deps: ClassDeps, stored: StoredLog, listeners: Listeners) {
     const { state, length, commands } = stored;
     const { classLog: most, students: capacity } = deps.limits;
-    const people = (): ClassState['students'] => this.decided.students;
+    const people = (): ClassState['present'] => this.decided.present;
     this.code = code;
     this.outdated = listeners.outdated;
     this.#changed = listeners.changed;
@@ -156,9 +156,9 @@ export class WholeLog implements ClassLog<ClassState, ClassEvent, InternalClassC
     return () => {
       const { state } = this;
       if (state !== before) this.#changed(before);
-      const hasEnded = state.plan.at !== before.plan.at && currentTraits(state.plan).isWrapUp;
+      const hasEnded = state.agenda.at !== before.agenda.at && currentTraits(state.agenda).isWrapUp;
       const isPause =
-        hasEnded || state.meeting > before.meeting || state.assignments.length > before.assignments.length;
+        hasEnded || state.sitting > before.sitting || state.assignments.length > before.assignments.length;
       if (!this.writer.closed) void this.archive.save(isPause ? 'pause' : 'busy');
     };
   }

@@ -31,9 +31,9 @@ export function classDays(state: ClassState, hasRecords: boolean, limits: DayLim
 
 /** Whether the class has no students and none of the instructor's own material. */
 function isEmpty(state: ClassState): boolean {
-  const { students, absent, left, lessons, played, assignments, drafts = [], marking } = state;
-  if ([students, absent, left, lessons].some(({ size }) => size > 0)) return false;
-  if ([played, assignments, drafts, marking.uploads ?? []].some(({ length }) => length > 0)) return false;
+  const { present, absent, left, lessons, games, assignments, drafts = [], gradebook } = state;
+  if ([present, absent, left, lessons].some(({ size }) => size > 0)) return false;
+  if ([games, assignments, drafts, gradebook.uploads ?? []].some(({ length }) => length > 0)) return false;
   const meetings = meetingsIn(state);
   return meetings.length === 1 && meetings.every(({ topic, steps }) => topic === null && !steps.some(hasOwnText));
 }
@@ -44,8 +44,12 @@ function hasOwnText(step: StoredStep): boolean {
 
 /** How many days after `usedAt` to keep a class that has this period. With a date ahead, the period starts only on the last one. */
 export function withSchedule(days: number, state: ClassState, usedAt: number, { scheduledDays }: DayLimits): number {
-  const { start = 0, drafts = [], schedule = [] } = state;
-  const dates = [start, ...schedule.flat().map(({ at }) => at), ...drafts.map(({ homework }) => homework.until ?? 0)];
+  const { termStart = 0, drafts = [], schedule = [] } = state;
+  const dates = [
+    termStart,
+    ...schedule.flat().map(({ at }) => at),
+    ...drafts.map(({ homework }) => homework.until ?? 0),
+  ];
   const daysAhead = (Math.max(...dates) - usedAt) / DAY_MS;
   return Math.max(days, Math.min(daysAhead + days, scheduledDays));
 }
@@ -69,6 +73,6 @@ export function retentionAt(state: ClassState, hasRecords: boolean, now: number,
     whole: finite(whole),
     ...(whole < limits.classDays && state.rehearsal === null && { whileEmpty: true }),
     ...(days > whole && { scheduled: days }),
-    ...((state.start ?? 0) > now + days * DAY_MS && { endsBeforeStart: true }),
+    ...((state.termStart ?? 0) > now + days * DAY_MS && { endsBeforeStart: true }),
   };
 }

@@ -1,7 +1,7 @@
 /** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
 import type { PreparedCommand } from '#shared/class/whole/prepared-command.ts';
 import { gameStepId } from '#shared/class/meetings/agenda/agenda-part.ts';
-import type { SubjectToOpen } from '#shared/class/meetings/discussion/discussion.ts';
+import type { QuestionToOpen } from '#shared/class/meetings/discussion/discussion.ts';
 import type { ClassEvent, ClassState, ClassContext } from '#shared/class/whole/types.ts';
 import { areGamesPaused, stepId, type GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
 import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
@@ -18,10 +18,10 @@ import type { PersonalData } from '../people/personal-data.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import { settingsFor, type ClassRooms } from '../meetings/rooms.ts';
 import type { ClassDeps } from '../base/deps.ts';
-import { bestSubject, highlightedSubject, previewOf, shortlistOf } from '../meetings/discussion-subject.ts';
+import { bestQuestion, highlightedQuestion, previewOf, shortlistOf } from '../meetings/discussion-questions.ts';
 import type { GameMarker } from '../marks/game-marker.ts';
 import type { TermTracker } from '../marks/term-keeper.ts';
-import type { SubjectSource } from '#shared/class/meetings/steps/step-rules.ts';
+import type { QuestionPick } from '#shared/class/meetings/steps/step-rules.ts';
 import { pairedWith } from '#shared/class/people/devices/devices.ts';
 import { partIn } from '#shared/class/people/records/records.ts';
 import { battlesResult } from '#shared/class/marks/battles-result.ts';
@@ -38,7 +38,7 @@ interface TeachRequest {
 }
 
 /** What has to be awaited before a command can be decided. */
-interface Gathered extends Pick<ClassContext, 'subject' | 'recalled'> {
+interface Gathered extends Pick<ClassContext, 'discussed' | 'recalled'> {
   readonly rooms: readonly Room[];
   readonly endsSitting: boolean;
 }
@@ -90,7 +90,7 @@ export class TeachingCommands {
     const log = this.#log;
     const id = `instructor:${request.id}`;
     if (log.writer.answerAtOnce(id, payer, answer)) return;
-    if (step !== undefined && step !== stepId(shownAgenda(log.decided.plan))) return answer(refused('too-late'));
+    if (step !== undefined && step !== stepId(shownAgenda(log.decided.agenda))) return answer(refused('too-late'));
 
     const gathered = await this.#gather(instruction);
     if ('code' in gathered) return answer(gathered);
@@ -119,7 +119,7 @@ export class TeachingCommands {
   async shortlist(): Promise<Refused | { readonly ok: true; readonly moments: readonly ShortlistEntry[] }> {
     await this.#markGames(await this.#rooms.all());
     const counted = withCountedVotes(this.#log.decided, this.#personalData.register);
-    const state = { ...counted, plan: shownAgenda(counted.plan) };
+    const state = { ...counted, agenda: shownAgenda(counted.agenda) };
     return isDiscussStep(state)
       ? { ok: true, moments: await shortlistOf(this.#reading(state), state) }
       : refused('no-discussion');
@@ -146,18 +146,18 @@ export class TeachingCommands {
     const unstored = endsSitting ? await this.#windUp() : null;
     if (unstored !== null) return unstored;
     const rooms = await this.#rooms.all();
-    const source = instruction.subject(this.#log.decided);
+    const source = instruction.questionPick(this.#log.decided);
     return {
       rooms,
       endsSitting,
-      ...(source && { subject: await this.#subject(source, rooms) }),
+      ...(source && { discussed: await this.#discussed(source, rooms) }),
       ...(recalls && { recalled: await this.#log.archive.recallAll(recalls) }),
     };
   }
 
-  #context({ rooms, subject, recalled }: Omit<Gathered, 'endsSitting'>, fresh: readonly Room[]): ClassContext {
+  #context({ rooms, discussed, recalled }: Omit<Gathered, 'endsSitting'>, fresh: readonly Room[]): ClassContext {
     return {
-      ...(subject && { subject }),
+      ...(discussed && { discussed }),
       ...(recalled && { recalled }),
       fresh: fresh.map(({ code }) => code),
       playing: new Set(rooms.filter(({ playing }) => playing).map(({ code }) => code)),
@@ -168,12 +168,12 @@ export class TeachingCommands {
   }
 
   #apply(instruction: PreparedCommand, before: ClassState, gathered: Gathered, fresh: readonly Room[]): void {
-    const { rooms, endsSitting, subject } = gathered;
+    const { rooms, endsSitting, discussed } = gathered;
     const after = this.#log.decided;
-    const hasMoved = stepId(after.plan) !== stepId(before.plan) || after.plan.recess !== before.plan.recess;
-    if (endsSitting || subject || hasMoved) this.#presence.presenter.stop();
+    const hasMoved = stepId(after.agenda) !== stepId(before.agenda) || after.agenda.recess !== before.agenda.recess;
+    if (endsSitting || discussed || hasMoved) this.#presence.presenter.stop();
     // The class can't return to games whose step has been removed.
-    if (instruction.type === 'set-steps' && ![null, gameStepId(after.plan)].includes(gameStepId(before.plan)))
+    if (instruction.type === 'set-steps' && ![null, gameStepId(after.agenda)].includes(gameStepId(before.agenda)))
       endGames(rooms);
     if (after.settings !== before.settings && !endsSitting) {
       this.#log.writer.pay(payerOf(instruction, PAYER), this.#rooms.sizeOfSettings(rooms.length));
@@ -193,12 +193,12 @@ export class TeachingCommands {
     return others.some((who) => who.startsWith('s')) ? [] : others;
   }
 
-  async #subject(source: SubjectSource, rooms: readonly Room[]): Promise<SubjectToOpen> {
+  async #discussed(source: QuestionPick, rooms: readonly Room[]): Promise<QuestionToOpen> {
     // End the games: a question without a shortlist fills every phone, so nobody could give last orders.
-    if (source === 'best' && !areGamesPaused(this.#log.decided.plan)) endGames(rooms);
+    if (source === 'best' && !areGamesPaused(this.#log.decided.agenda)) endGames(rooms);
     await this.#markGames(rooms);
     const { decided } = this.#log;
-    return (source === 'best' ? bestSubject : highlightedSubject)(this.#reading(decided), decided);
+    return (source === 'best' ? bestQuestion : highlightedQuestion)(this.#reading(decided), decided);
   }
 
   /** Games that have just been ended can be discussed too. The moves that the referee stopped are known from the marks. */
@@ -224,14 +224,14 @@ function endGames(rooms: readonly Room[]): void {
 function withoutBarred(
   instruction: PreparedCommand,
   decision: HostClassDecision,
-  { students }: ClassState,
+  { present }: ClassState,
   rooms: readonly Room[],
 ): HostClassDecision {
   if (!decision.ok) return decision;
   const barred = (event: ClassEvent): boolean => {
     if (event.type !== 'placed' || event.place === null) return false;
     const { place } = event;
-    const token = students.get(event.student)?.token;
+    const token = present.get(event.student)?.token;
     const sight = place.role === 'red' ? 'red' : place.seat;
     const room = rooms.find(({ code }) => code === place.room);
     return token !== undefined && sight !== null && room?.classControl.mayTake(token, sight) === false;

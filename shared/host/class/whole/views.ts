@@ -13,7 +13,7 @@ import { isTicketSealed, sealedMarks, sealedMeetings } from '#shared/class/marks
 import { termStamp } from '#shared/class/marks/term-stamp.ts';
 import { scopeOfGame, hasSittingBegun, outlineInPlay } from '#shared/class/meetings/rooms/games.ts';
 import { grouped, memo } from '#shared/class/base/collections.ts';
-import { gamesOf } from '#shared/class/meetings/agenda/agenda-part.ts';
+import { gamesStatus } from '#shared/class/meetings/agenda/agenda-part.ts';
 import {
   gamesAt,
   PINNED_SCREENS,
@@ -94,11 +94,11 @@ function recordNameField(personalData: PersonalData, student: string): { readonl
 }
 
 /** Whether an absent student only stands for another device of somebody who is listed already. */
-function isOtherDevice({ students, absent }: ClassState, personalData: PersonalData, student: string): boolean {
+function isOtherDevice({ present, absent }: ClassState, personalData: PersonalData, student: string): boolean {
   const record = personalData.recordOf(student);
   if (!record?.parts.some(({ added }) => added)) return false;
   return (
-    record.pseudonyms.some((who) => students.has(who)) || record.pseudonyms.find((who) => absent.has(who)) !== student
+    record.pseudonyms.some((who) => present.has(who)) || record.pseudonyms.find((who) => absent.has(who)) !== student
   );
 }
 
@@ -112,7 +112,8 @@ function mergedField(personalData: PersonalData, student: string): Pick<StudentO
 export function dashboardView(classroom: ViewedClass, atServer: boolean): DashboardView {
   const { code, protocols, state, unreadable, personalData, presence, hints, keeping, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
-  const elapsed = state.plan.since === null ? null : Math.max(0, timeSince(state, state.plan.since, classroom.now()));
+  const elapsed =
+    state.agenda.since === null ? null : Math.max(0, timeSince(state, state.agenda.since, classroom.now()));
   const counting = countingAt(state, classroom.now());
   const countables = countableActivities(protocols, state, classroom.now());
   const discussion = dashboardDiscussion(withCountedVotes(state, personalData.register));
@@ -120,12 +121,12 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   const sealed = sealedMeetings(state, personalData.register);
   const unlisted =
     personalData.roster.length === 0 ? 0 : recordsIn(personalData.register).filter(({ listed }) => !listed).length;
-  const work = workIn(state.portfolio, { meeting: state.meeting });
+  const work = workIn(state.portfolio, { meeting: state.sitting });
   const ticket = ticketStatusOf(state);
   const week = currentWeek(protocols, state);
   /** A student's struggle is reported once, with the device that the dashboard lists: the latest connected, or else the latest. */
   const isListed = (student: string): boolean => {
-    const present = personalData.recordOf(student)?.pseudonyms.filter((who) => state.students.has(who)) ?? [];
+    const present = personalData.recordOf(student)?.pseudonyms.filter((who) => state.present.has(who)) ?? [];
     return student === (present.findLast((who) => presence.whereabouts(who).is === 'here') ?? present.at(-1));
   };
   const flagged = flaggedCells(state, personalData.register, personalData.of);
@@ -155,12 +156,12 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
       })),
     }),
     ...(state.name !== undefined && { name: state.name }),
-    meetings: MEETINGS([state.term, state.settings, state.labels, state.upcoming, state.schedule], () =>
+    meetings: MEETINGS([state.term, state.settings, state.topics, state.upcoming, state.schedule], () =>
       meetingSummaries(state),
     ),
-    planEdits: state.planEdits ?? 0,
+    planEdits: state.agendaEdits ?? 0,
     revisit: revisitedConcepts(protocols, state, personalData.register),
-    asks: state.asks?.map(pollView) ?? [],
+    asks: state.polls?.map(pollView) ?? [],
     sheets: sheetsSummary(state),
     meeting: sittingOf(state).meeting,
     ...((personalData.sections.length > 1 ||
@@ -168,7 +169,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
       state.team?.some(({ sections }) => sections !== null)) && {
       sittings: sittingViews(state, personalData),
     }),
-    ...(isInRecess(state) && { recess: sittingOf(state, state.meeting - 1) }),
+    ...(isInRecess(state) && { recess: sittingOf(state, state.sitting - 1) }),
     absent: [...state.absent.keys()]
       .filter((student) => !isOtherDevice(state, personalData, student))
       .map((student) => ({
@@ -181,7 +182,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     settings: state.settings,
     ...(outlineInPlay(protocols, state) !== outline && { marching: true }),
     // Every change rebuilds this list, and `assign` is several times faster than a spread.
-    students: [...state.students].map(([student, { place }]) =>
+    students: [...state.present].map(([student, { place }]) =>
       Object.assign(
         {
           student,
@@ -210,7 +211,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
     ...(damaged.length > 0 && { damaged }),
     played: PLAYED(
-      [state.played, state.unscored, state.sittings, personalData.sections.length > 0 && personalData.sections],
+      [state.games, state.unscored, state.sittings, personalData.sections.length > 0 && personalData.sections],
       () => playedGames(state, personalData),
     ),
     lessons: [...state.lessons.values()].map(({ id, title }) => ({ id, title })),
@@ -223,9 +224,9 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     ...(counting && { counting }),
     ...(countables.length > 0 && { countables }),
     marking: {
-      gradeBy: state.marking.gradeBy,
-      changes: state.marking.changes,
-      ...(state.marking.uploads && { uploads: state.marking.uploads }),
+      gradeBy: state.gradebook.gradeBy,
+      changes: state.gradebook.changes,
+      ...(state.gradebook.uploads && { uploads: state.gradebook.uploads }),
     },
     keeping,
     warnings: classroom.warnings,
@@ -251,7 +252,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
 function agendaView(agenda: ShownAgenda, elapsed: number | null): AgendaView {
   const { steps, at, slide, beat, finished, previous } = agenda;
   const held = PINNED_SCREENS.find((scene) => scene === agenda.held) ?? null;
-  const games = gamesOf(agenda);
+  const games = gamesStatus(agenda);
   return {
     steps,
     at,
@@ -273,16 +274,20 @@ const ACTIVITY = memo<StepView>();
 function activityOf(agenda: ShownAgenda): StepView {
   return ACTIVITY([agenda], () => {
     const step = agenda.steps[agenda.at];
-    return { kind: step?.kind ?? 'arrive', games: gamesOf(agenda), ...(step && rulesOf(step).shown?.(step, agenda)) };
+    return {
+      kind: step?.kind ?? 'arrive',
+      games: gamesStatus(agenda),
+      ...(step && rulesOf(step).shown?.(step, agenda)),
+    };
   });
 }
 
 /** An unfinished or abandoned attempt is listed only with its assignment. */
 export function playedGames(state: ClassState, personalData: PersonalData): DashboardView['played'] {
-  return state.played
+  return state.games
     .filter(({ room }) => !state.unscored.has(room))
     .map((game) => {
-      const scope = scopeOfGame(state.marking, game);
+      const scope = scopeOfGame(state.gradebook, game);
       const { section, ...occasion } =
         'meeting' in scope
           ? sittingOf(state, scope.meeting)
@@ -292,16 +297,16 @@ export function playedGames(state: ClassState, personalData: PersonalData): Dash
 }
 
 function sittingViews(state: ClassState, personalData: PersonalData): readonly SittingView[] {
-  const { term, plan, portfolio, meeting, students } = state;
+  const { term, agenda, portfolio, sitting, present } = state;
   const current = sittingOf(state);
-  const hasWork = workIn(portfolio, { meeting }).size > 0;
-  const isAssumed = current.section === null && personalData.sections.length > 1 && state.confirmedSitting !== meeting;
+  const hasWork = workIn(portfolio, { meeting: sitting }).size > 0;
+  const isAssumed = current.section === null && personalData.sections.length > 1 && state.confirmedSitting !== sitting;
   const expected = recordsIn(personalData.register).filter(
     ({ id, listed, pseudonyms }) =>
-      listed && (personalData.sectionOf(id) === current.section || pseudonyms.some((who) => students.has(who))),
+      listed && (personalData.sectionOf(id) === current.section || pseudonyms.some((who) => present.has(who))),
   ).length;
-  const bySection = grouped([...students.keys()], (student) => [personalData.sectionOf(student)]);
-  const [mostlyFrom = null] = [...bySection].find(([, own]) => own.length > Math.max(1, students.size / 2)) ?? [];
+  const bySection = grouped([...present.keys()], (student) => [personalData.sectionOf(student)]);
+  const [mostlyFrom = null] = [...bySection].find(([, own]) => own.length > Math.max(1, present.size / 2)) ?? [];
   return [
     ...term.ended.map(({ began, marks }, i) => ({
       ...sittingOf(state, i + 1),
@@ -311,7 +316,7 @@ function sittingViews(state: ClassState, personalData: PersonalData): readonly S
     {
       ...current,
       began: term.began,
-      held: currentTraits(plan).isWrapUp || hasWork,
+      held: currentTraits(agenda).isWrapUp || hasWork,
       ...(current.section !== null && { expected }),
       ...(mostlyFrom !== null && isGuest(current, mostlyFrom) && { mostlyFrom }),
       ...(isAssumed && { unconfirmed: hasWork || hasSittingBegun(state) ? 'begun' : 'prepared' }),
@@ -338,7 +343,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   const { code, protocols, state, personalData, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
   const token = state.absent.get(student);
-  const enrolled = token === undefined ? state.students.get(student) : { token, place: null };
+  const enrolled = token === undefined ? state.present.get(student) : { token, place: null };
   if (enrolled === undefined) return null;
   const { place } = enrolled;
   const { rooms } = state;
@@ -348,7 +353,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   );
   const record = device.own;
   const aliases = record.pseudonyms;
-  const scope = { meeting: state.meeting };
+  const scope = { meeting: state.sitting };
   const holder = ticketHolderFor(state, device, student);
   // With proof, the marks are the record's, and the try that counts may be another device's.
   const counted = ticketHolderIn(state, record) ?? student;
@@ -367,9 +372,9 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   const isWithheld = works.length > 0 && isOverridden(device, `meeting_${sitting.meeting}`);
   const marked = isWithheld ? '' : counted;
   const isSealed = isTicketSealed(state, personalData.register, sitting.meeting);
-  const ahead = state.plan.steps.slice(state.plan.at + 1);
+  const ahead = state.agenda.steps.slice(state.agenda.at + 1);
   const nextGame = ahead.findIndex((step) => rulesOf(step).games !== undefined);
-  const isEnding = currentTraits(state.plan).isWrapUp && isOnlyPlay(state.plan.steps);
+  const isEnding = currentTraits(state.agenda).isWrapUp && isOnlyPlay(state.agenda.steps);
   const shownQuiz = quiz && quizView(protocols, state, quiz);
   const open = homework.map(({ assignment }) => assignment);
   return {
@@ -402,13 +407,23 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     quiz: shownQuiz && isSealed ? sealedQuiz(shownQuiz) : shownQuiz,
     homework,
     marks: OWN_MARKS(
-      [record, state.term, state.closed, state.meeting, state.plan.at, isWithheld, isSealed, works.length, ...works],
+      [
+        record,
+        state.term,
+        state.closedActivities,
+        state.sitting,
+        state.agenda.at,
+        isWithheld,
+        isSealed,
+        works.length,
+        ...works,
+      ],
       () => {
         const pooled = isWithheld ? state : withCurrentWork(state, counted, aliases);
         return {
           meeting: sitting.meeting,
           ...(isSealed
-            ? sealedMarks(protocols, pooled, state.meeting, marked)
+            ? sealedMarks(protocols, pooled, state.sitting, marked)
             : studentMarksIn(protocols, pooled, scope, marked)),
           weakest: isWithheld ? [] : ownNeeds(classroom, record),
           ...(isWithheld && { withheld: true }),

@@ -39,16 +39,16 @@ const field = (label) => soon(() => screen.getByLabelText(label));
 const type = async (label, value) => fireEvent.input(await field(label), { target: { value } });
 
 async function open(opened, commands, rest = {}) {
-  let state = { ...NO_CLASS, settings: CLASS_DEFAULTS, plan: newAgenda([...STEPS, SLIDE]) };
+  let state = { ...NO_CLASS, settings: CLASS_DEFAULTS, agenda: newAgenda([...STEPS, SLIDE]) };
   let page = null;
   const view = () => {
-    const { meeting, settings, planEdits, plan, name } = state;
+    const { sitting, settings, agendaEdits, plan, name } = state;
     const steps = withIds(plan.steps);
     return deskView({
       name,
-      meeting,
+      meeting: sitting,
       settings,
-      planEdits,
+      planEdits: agendaEdits,
       meetings: meetingSummaries(state),
       agenda: { ...agenda(), steps },
       ...rest,
@@ -165,7 +165,7 @@ test.each([
 ])('the five-week unit is added only once to %s, even if a second, stale page adds it again', async (_, before) => {
   const { teach, state } = await open(null, before);
   const plan = withIds(state().plan.steps);
-  const view = deskView({ meeting: state().meeting, meetings: meetingSummaries(state()), agenda: agenda({}, plan) });
+  const view = deskView({ meeting: state().sitting, meetings: meetingSummaries(state()), agenda: agenda({}, plan) });
   const withdrawRefusalIf = vi.fn();
   render(AddUnit, { model: { teach, withdrawRefusalIf }, view, isSpare: true });
   const [own, other] = screen.getAllByRole('button', { name: 'Add the five-week unit' });

@@ -100,7 +100,7 @@ describe('an attempt', () => {
   test('is numbered per person, and a retry with the same token adds none', () => {
     const state = given(assigned(1), attempted('R1'), attempted('R2', 'p2'), attempted('R3'));
     expect(attemptsAt(state, 1).map(({ person, number }) => `${person} ${number}`)).toEqual(['p1 1', 'p2 1', 'p1 2']);
-    expect(state.people).toBe(2);
+    expect(state.personCount).toBe(2);
     expect(decide(state, { ...attempt('R4'), token: 'token of R1' })).toEqual({ ok: true, events: [] });
     expect(decide(state, attempt('R4'))).toEqual({ ok: true, events: [attempted('R4')] });
   });
@@ -138,7 +138,7 @@ describe('an attempt', () => {
 
   test('records its game in the class under the assignment, and is scored only once', () => {
     const begun = given(assigned(1), attempted('R1'), { type: 'played', room: 'R1', session: 'g1', at: 60 });
-    expect(begun.played).toMatchObject([{ room: 'R1', session: 'g1', assignment: 1 }]);
+    expect(begun.games).toMatchObject([{ room: 'R1', session: 'g1', assignment: 1 }]);
     expect(begun.attempts.get('R1')).toMatchObject({ session: 'g1', result: null });
     const result = { ...RESULT, acted: true };
     const score = { type: 'score', room: 'R1', result } as const;

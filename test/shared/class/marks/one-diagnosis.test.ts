@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { evidenceInMeeting } from '#shared/class/marks/games/game-evidence.ts';
 import { openMistakeIn } from '#shared/class/meetings/open-mistake.ts';
 import { candidateMomentsIn } from '#shared/class/meetings/discussion/candidate-moments.ts';
-import { hasQuestion, subjectOfMove } from '#shared/class/meetings/discussion/instructive-moments.ts';
+import { hasQuestion, questionOfMove } from '#shared/class/meetings/discussion/instructive-moments.ts';
 import { digestOfGame } from '#shared/class/recap/game-digest.ts';
 import { accountOf } from '#shared/protocols/paxos/account/account.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
@@ -78,7 +78,7 @@ test('an army that attacks at another time loses a battle, but not a game that o
 
 test('an officer’s prepare gets no question, and a proposal gets one about that move', () => {
   const moves = candidateMomentsIn(paxos, classScene('lateMistake')).filter(({ seat }) => seat === 'P2');
-  expect(moves.map((move) => [move.move.type, subjectOfMove(paxos, move, String)?.question.concept])).toEqual([
+  expect(moves.map((move) => [move.move.type, questionOfMove(paxos, move, String)?.question.concept])).toEqual([
     ['prepare', undefined],
     ['accept', 'choosing'],
   ]);
@@ -124,7 +124,7 @@ describe.each(seedsFrom(0, 600))('in the random game %i', (seed) => {
     expect(candidates.filter(({ what, upset, seq }) => what === 'correct' && !upset && broken.has(seq + 1))).toEqual(
       [],
     );
-    const subjects = candidates.map((one) => subjectOfMove(paxos, one, (name) => `v2:${name}`));
+    const subjects = candidates.map((one) => questionOfMove(paxos, one, (name) => `v2:${name}`));
     expect(candidates.map((one) => hasQuestion(paxos, one))).toEqual(subjects.map((subject) => subject !== null));
   });
 });

@@ -50,8 +50,8 @@ class Course {
     this.teach({
       type: 'go',
       scheme: 1,
-      from: this.state.plan.at,
-      to: this.state.plan.steps.findIndex((one) => one.kind === kind),
+      from: this.state.agenda.at,
+      to: this.state.agenda.steps.findIndex((one) => one.kind === kind),
     });
   }
 
@@ -81,7 +81,7 @@ class Course {
   slip(who: string): void {
     const source = { kind: 'move', session: 'game', decision: 'move 1', rule: 'O3', stopped: false };
     const evidence = [{ concept: 'choosing', right: false, helped: false, source }];
-    this.log({ type: 'observed', scope: { meeting: this.state.meeting }, who, evidence });
+    this.log({ type: 'observed', scope: { meeting: this.state.sitting }, who, evidence });
   }
 
   assign(concepts: readonly Concept[], count: number): void {

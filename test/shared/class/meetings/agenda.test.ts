@@ -52,7 +52,7 @@ describe('the agendas', () => {
   test('a class opens with the requested agenda, or else with the default agenda that old stored logs rely on', () => {
     const opened = (plan?: typeof AGENDAS.free) => {
       const decision = decideClassInternal(PROTOCOLS, NO_CLASS, { ...OPENED, type: 'open', plan }, 1);
-      return after(NO_CLASS, decision.ok ? decision.events : []).plan.steps;
+      return after(NO_CLASS, decision.ok ? decision.events : []).agenda.steps;
     };
     expect(opened(AGENDAS.free)).toEqual(AGENDAS.free);
     expect(
@@ -70,7 +70,7 @@ describe('the briefing', () => {
 
   test('shows a slide once, however often it is asked for', () => {
     const shown = after(briefing, taken(briefing, slide(2)));
-    expect(shown.plan).toMatchObject({ at: 1, slide: 2 });
+    expect(shown.agenda).toMatchObject({ at: 1, slide: 2 });
     expect(taken(shown, slide(2))).toEqual([]);
   });
 
@@ -82,7 +82,7 @@ describe('the briefing', () => {
 
   test('is at its last slide when the class comes back to it', () => {
     const later = after(briefing, taken(briefing, go(1)));
-    expect(after(later, taken(later, go(2, 1))).plan.slide).toBe(SLIDES.length - 1);
+    expect(after(later, taken(later, go(2, 1))).agenda.slide).toBe(SLIDES.length - 1);
   });
 });
 
@@ -103,7 +103,7 @@ describe('moving to a step', () => {
       'stepped',
     ]);
     expect(after(state, events).settings.room).toMatchObject({ level: 'guided' });
-    expect(after(state, events).plan).toMatchObject({ at: 1, since: 5000, round: 1 });
+    expect(after(state, events).agenda).toMatchObject({ at: 1, since: 5000, round: 1 });
   });
 
   test('works even if nobody has joined', () => {
@@ -127,7 +127,7 @@ describe('moving to a step', () => {
     const late = after(seated, full.slice(6));
     expect(newRoomsFor(PROTOCOLS, late, go(1, 3), around())).toBe(1);
     const events = taken(late, go(1, 3), around(['R2']));
-    expect(after(late, events).students.get('s7')?.place).toEqual({ room: 'R2', seat: 'P1', role: 'player' });
+    expect(after(late, events).present.get('s7')?.place).toEqual({ room: 'R2', seat: 'P1', role: 'player' });
     // The class is there already: nobody opens a room for nothing.
     expect(newRoomsFor(PROTOCOLS, after(late, events), go(1, 3), around())).toBe(0);
     expect(newRoomsFor(PROTOCOLS, late, go(0), around())).toBe(0);
@@ -139,7 +139,7 @@ describe('moving to a step', () => {
     const played = after(seated, [{ type: 'played', room: 'R1', session: 'g1', at: 6000 }]);
     const second = taken(played, go(1, 3));
     expect(types(second)).toEqual(['round', 'placed', 'placed', 'placed', 'settled', 'stepped']);
-    expect(after(played, second).plan.round).toBe(2);
+    expect(after(played, second).agenda.round).toBe(2);
     expect(after(played, second).settings.room.lesson?.id).toBe('all-at-once');
   });
 
@@ -153,6 +153,6 @@ describe('moving to a step', () => {
 
 test('the projector keeps a pinned screen until the next step', () => {
   const state = after(given(), taken(given(), { type: 'hold-wall', scene: 'seats' }));
-  expect(state.plan.held).toBe('seats');
-  expect(after(state, taken(state, go(0))).plan.held).toBeNull();
+  expect(state.agenda.held).toBe('seats');
+  expect(after(state, taken(state, go(0))).agenda.held).toBeNull();
 });

@@ -11,26 +11,26 @@ const STEPS = ['arrive', 'missions', 'discuss', 'missions'].map((kind) => ({ kin
 function taught(state, command) {
   const fresh = Array.from(
     { length: newRoomsFor(PROTOCOLS, state, command, IDLE) },
-    (_, i) => `M${state.meeting}R${i + 1}`,
+    (_, i) => `M${state.sitting}R${i + 1}`,
   );
   return decideClass(PROTOCOLS, state, command, { ...IDLE, fresh }).events.reduce(withEvent, state);
 }
 
 const internal = (state, command) =>
   decideClassInternal(PROTOCOLS, state, command, 100).events.reduce(withEvent, state);
-const stepped = (state, to) => taught(state, { type: 'go', from: state.plan.at, to });
+const stepped = (state, to) => taught(state, { type: 'go', from: state.agenda.at, to });
 
 function opened(count, from = NO_CLASS) {
   let state = taught(from, { type: 'settle', settings: CLASS_DEFAULTS });
   state = taught(state, { type: 'set-steps', steps: STEPS });
-  for (let i = 0; i < count; i += 1) state = internal(state, { type: 'arrive', token: `t${state.arrived}` });
+  for (let i = 0; i < count; i += 1) state = internal(state, { type: 'arrive', token: `t${state.arrivalCount}` });
   return state;
 }
 
 let games = 0;
 /** Seats the first room for this many more missions. */
 function played(state, count) {
-  const present = [...state.students.keys()];
+  const present = [...state.present.keys()];
   const [room] = state.rooms;
   return Array.from({ length: count }).reduce((now) => {
     const after = now.missions.has(room) ? `game ${(games += 1)}` : null;
@@ -38,7 +38,7 @@ function played(state, count) {
   }, state);
 }
 
-const missionIn = (state) => state.missions.get(state.rooms[0]);
+const missionIn = (state) => state.nights.get(state.rooms[0]);
 
 test('a second campaign step in the agenda continues with the next night, and a new meeting starts at night 1', () => {
   const second = played(stepped(stepped(played(stepped(opened(6), 1), 2), 2), 3), 1);

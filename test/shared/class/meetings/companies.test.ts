@@ -39,7 +39,7 @@ test.each([
 ])('in two-phase commit, %i students get the roles %s, with %i armies', (count, roles, armies) => {
   const state = seated(count);
   expect(state.rooms.map((room) => rolesIn(state, room).join(' '))).toEqual([roles]);
-  expect(settingsIn(twoPhaseCommit.outline, COMMIT, state.students.values(), 'R1').armies).toBe(armies);
+  expect(settingsIn(twoPhaseCommit.outline, COMMIT, state.present.values(), 'R1').armies).toBe(armies);
 });
 
 test('from 3 to 60 students, everybody has a role of their own in a room of three to six', () => {
@@ -76,7 +76,7 @@ test('a latecomer shares a seat until the next game, and a room that loses stude
 test('changing the protocol before a meeting begins closes its rooms, and is refused afterwards', () => {
   const back = { type: 'settle', settings: CLASS_DEFAULTS };
   const state = taught(seated(4), back);
-  expect([state.rooms, state.settings.room.protocol, state.students.get('s1').place]).toEqual([[], undefined, null]);
+  expect([state.rooms, state.settings.room.protocol, state.present.get('s1').place]).toEqual([[], undefined, null]);
   const begun = taught(opened(4), { type: 'go', from: 0, to: 1 });
   expect(decideClass(PROTOCOLS, begun, back, IDLE)).toEqual({ ok: false, code: 'meeting-begun' });
 });

@@ -51,8 +51,8 @@ describe('a discussion of a concept', () => {
   });
 
   test.each(allConcepts(PROTOCOLS))('on %s has a wrong option that a misconception about it leads to', (concept) => {
-    for (const link of ['one', 'two', 'three']) {
-      const { explanation, options } = questionOnConcept(PROTOCOLS, { ...given(), link }, concept);
+    for (const ownerTokenHash of ['one', 'two', 'three']) {
+      const { explanation, options } = questionOnConcept(PROTOCOLS, { ...given(), ownerTokenHash }, concept);
       const concepts = Object.values(explanation.misconceptions).map((one) => conceptOfMisconception(PROTOCOLS, one));
       expect(concepts).toContain(concept);
       expect(options.length).toBeLessThanOrEqual(6);
@@ -61,7 +61,7 @@ describe('a discussion of a concept', () => {
 
   test('on picking the time always has a reported time to adopt, among three generals', () => {
     for (let link = 0; link < 20; link += 1) {
-      const { key, position } = questionOnConcept(PROTOCOLS, { ...given(), link: `${link}` }, 'choosing');
+      const { key, position } = questionOnConcept(PROTOCOLS, { ...given(), ownerTokenHash: `${link}` }, 'choosing');
       expect({ key, armies: position.armies }).toEqual({ key: expect.stringMatching(/\d\d:\d\d/), armies: 3 });
     }
   });

@@ -26,6 +26,6 @@ test.each([
   'with a %s step between Raft’s Figure 8 puzzle and a vote, the misconception that the vote targets is %s',
   (kind, belief) => {
     const steps = [{ kind: 'warm-up', puzzle: 'figure-8' }, { kind }, { kind: 'discuss' }];
-    expect(refutedBefore(outline, { ...NO_CLASS, plan: { steps, at: 2 } })).toBe(belief);
+    expect(refutedBefore(outline, { ...NO_CLASS, agenda: { steps, at: 2 } })).toBe(belief);
   },
 );

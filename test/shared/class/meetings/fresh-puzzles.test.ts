@@ -24,7 +24,7 @@ function classOf(plan) {
   }
   /** Returns the puzzle of that step. */
   function go(to = 1) {
-    teach({ type: 'go', from: state.plan.at, to });
+    teach({ type: 'go', from: state.agenda.at, to });
     return openPuzzle(outline, state);
   }
   return { teach, go };

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Subject } from '#shared/class/meetings/discussion/discussion.ts';
+import type { DiscussedQuestion } from '#shared/class/meetings/discussion/discussion.ts';
 import { candidateMomentsIn, type FinishedGame } from '#shared/class/meetings/discussion/candidate-moments.ts';
 import { filmAround, pickBestMoments, momentQuestions } from '#shared/class/meetings/discussion/instructive-moments.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
@@ -77,13 +77,13 @@ function stoppedAt(seat: Seat, command: PlayerCommand, rule: RuleId): FinishedGa
   return { ...FLAWLESS, session: 'stopped', stopped: [{ student: 's9', source }] };
 }
 
-const listOf = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) => {
+const listOf = (games: readonly FinishedGame[], earlier: readonly DiscussedQuestion[] = []) => {
   const seedFor = () => `seed ${earlier.length}`;
   const protocol = protocolIn(PROTOCOLS, games[0]?.header ?? {});
   const candidates = games.flatMap((game) => candidateMomentsIn(protocol, game));
   return pickBestMoments(protocol, [...momentQuestions(protocol, candidates, earlier, seedFor)], earlier, seedFor);
 };
-const pick = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) => listOf(games, earlier)[0];
+const pick = (games: readonly FinishedGame[], earlier: readonly DiscussedQuestion[] = []) => listOf(games, earlier)[0];
 
 /** A record of `examples/`, played by bots. */
 function example(name: string): FinishedGame {
@@ -262,7 +262,7 @@ test('in a flawless game, the officer who had to adopt a time is the most instru
 });
 
 test('no game moment is picked twice, and generated questions are used once the moments run out', () => {
-  const subjects: Subject[] = [];
+  const subjects: DiscussedQuestion[] = [];
   while (subjects.length < 16) subjects.push(pick([FLAWLESS, OWN_VALUE, ALONE], subjects));
   const moments = subjects.flatMap(({ origin }) => (origin === null ? [] : `${origin.session} ${origin.seq}`));
   expect(subjects.slice(0, 3).map(({ origin }) => origin?.what)).toEqual(['broken', 'broken', 'correct']);

@@ -21,15 +21,15 @@ function teach(command) {
   return apply(decideClass(PROTOCOLS, state, command, { ...IDLE, fresh }));
 }
 const internal = (command) => apply(decideClassInternal(PROTOCOLS, state, command, 100));
-const go = (to) => teach({ type: 'go', from: state.plan.at, to });
+const go = (to) => teach({ type: 'go', from: state.agenda.at, to });
 const settle = (room) => teach({ type: 'settle', settings: { ...CLASS_DEFAULTS, room } });
 function nextNight(room, after = null) {
-  internal({ type: 'next-mission', room, after, present: [...state.students.keys()] });
-  return state.missions.get(room);
+  internal({ type: 'next-mission', room, after, present: [...state.present.keys()] });
+  return state.nights.get(room);
 }
 
 beforeEach(() => {
-  state = { ...NO_CLASS, link: 'secret' };
+  state = { ...NO_CLASS, ownerTokenHash: 'secret' };
   settle(CLASS_DEFAULTS.room);
   teach({ type: 'set-steps', steps });
   for (let i = 0; i < 12; i += 1) internal({ type: 'arrive', token: `t${i}` });
@@ -50,7 +50,7 @@ test('a class set to two armies plays the march with three, and cannot go back t
   go(1);
   nextNight('R1');
   expect(state.settings.room.armies).toBe(3);
-  for (const { place } of state.students.values()) expect(march.seats(3)).toContain(place.seat);
+  for (const { place } of state.present.values()) expect(march.seats(3)).toContain(place.seat);
   expect(settle(room)).toBe('not-offered');
 });
 
@@ -60,7 +60,7 @@ test('the march has no red army commander: that student gets a seat, and nobody 
   expect(teach(toRed)).toBeUndefined();
   go(1);
   nextNight('R1');
-  expect(state.students.get('s1').place.role).toBe('player');
+  expect(state.present.get('s1').place.role).toBe('player');
   expect(teach(toRed)).toBe('no-such-seat');
 });
 

@@ -31,28 +31,29 @@ class Meeting {
   }
 
   arrive(count) {
-    for (let i = 0; i < count; i += 1) this.#run({ type: 'arrive', token: `t${this.state.arrived}`, student: null });
+    for (let i = 0; i < count; i += 1)
+      this.#run({ type: 'arrive', token: `t${this.state.arrivalCount}`, student: null });
   }
 
   next() {
-    const { at } = this.state.plan;
+    const { at } = this.state.agenda;
     this.teach({ type: 'go', from: at, to: at + 1 });
     for (const room of this.state.rooms) this.begin(room);
   }
 
   /** Begins a game as the host would. */
   begin(room) {
-    const after = this.state.played.findLast((game) => game.room === room)?.session ?? null;
-    this.#run({ type: 'next-mission', room, after, present: [...this.state.students.keys()] });
-    this.#run({ type: 'play', room, session: `g${this.state.played.length}`, at: 1 });
-    const { settings, students } = this.state;
+    const after = this.state.games.findLast((game) => game.room === room)?.session ?? null;
+    this.#run({ type: 'next-mission', room, after, present: [...this.state.present.keys()] });
+    this.#run({ type: 'play', room, session: `g${this.state.games.length}`, at: 1 });
+    const { settings, present } = this.state;
     this.#seats.set(
       room,
-      seatsIn(meetingProtocol(PROTOCOLS, this.state).outline, settings.room, students.values(), room),
+      seatsIn(meetingProtocol(PROTOCOLS, this.state).outline, settings.room, present.values(), room),
     );
   }
 
-  roles = () => [...this.state.students.values()].map(({ place }) => place?.role ?? 'waiting');
+  roles = () => [...this.state.present.values()].map(({ place }) => place?.role ?? 'waiting');
 
   /** Also checks that each player has a seat of the game to themselves. */
   bots(rooms = this.state.rooms) {
@@ -114,7 +115,7 @@ test.each(['paxos', 'two-phase-commit'])(
       const expectSeated = (roles, rooms?) => {
         const seatless =
           meeting.bots(rooms).length === 0 ? [] : roles.filter((one) => one !== 'player' && one !== 'red');
-        expect(seatless, `seed ${seed}, step ${meeting.state.plan.at}`).toEqual([]);
+        expect(seatless, `seed ${seed}, step ${meeting.state.agenda.at}`).toEqual([]);
       };
       const leftovers = dice.pick(['bots', 'pairs', 'watch']);
       meeting.teach({ type: 'settle', settings: { ...meeting.state.settings, leftovers } });
@@ -126,7 +127,7 @@ test.each(['paxos', 'two-phase-commit'])(
           meeting.arrive(1);
           expectSeated(meeting.roles().slice(-1));
         }
-        for (const student of dice.shuffled([...meeting.state.students.keys()]).slice(1, dice.below(5)))
+        for (const student of dice.shuffled([...meeting.state.present.keys()]).slice(1, dice.below(5)))
           meeting.teach({ type: 'dismiss', student });
         if (step !== NIGHTS) continue;
         const room = dice.pick(meeting.state.rooms);

@@ -1,7 +1,7 @@
 /** Moving through an agenda in both directions, and editing it on the way. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { gamesOf } from '#shared/class/meetings/agenda/agenda-part.ts';
+import { gamesStatus } from '#shared/class/meetings/agenda/agenda-part.ts';
 import { decideClass, evolveClass, NO_CLASS } from '#shared/class/whole/class.ts';
 import { digestOf } from '#shared/class/base/digest.ts';
 import { AGENDAS, FALLBACK_STEPS } from '#shared/class/meetings/agenda/agenda.ts';
@@ -63,17 +63,17 @@ describe('going forwards and back', () => {
     [[2, 3, 4, 3, 2, 3, 4], 'on'],
     [[6, 4], 'none'],
   ])('after visiting the agenda steps %j, the state of the games is %s', (path, games) => {
-    expect(gamesOf(walk(start, ...path).plan)).toBe(games);
+    expect(gamesStatus(walk(start, ...path).plan)).toBe(games);
   });
 
   test('looking through the agenda before anybody has come finishes no step', () => {
-    const previewed = walk(given(start.plan.steps, 0), 1, 2, 3, 2, 1, 0);
+    const previewed = walk(given(start.agenda.steps, 0), 1, 2, 3, 2, 1, 0);
     const begun = evolveClass(PROTOCOLS, previewed, { type: 'arrived', student: 's1', token: 't' });
     expect(walk(begun, 1, 2)).toMatchObject({ rooms: ['R0'], plan: { at: 2 } });
   });
 
   test('students who come after the instructor has gone back from empty games are seated', () => {
-    const begun = evolveClass(PROTOCOLS, walk(given(start.plan.steps, 0), 2, 1), {
+    const begun = evolveClass(PROTOCOLS, walk(given(start.agenda.steps, 0), 2, 1), {
       type: 'arrived',
       student: 's1',
       token: 't',
@@ -104,7 +104,7 @@ describe('going forwards and back', () => {
   test('a first step with games waits until they are started', () => {
     const steps = [step('missions', { id: 'first' }), step('end')];
     const replaced = after(walk(start, 1, 0), { type: 'set-steps', steps });
-    expect([given(steps), replaced, walk(replaced, 0)].map(({ plan }) => gamesOf(plan))).toEqual([
+    expect([given(steps), replaced, walk(replaced, 0)].map(({ plan }) => gamesStatus(plan))).toEqual([
       'none',
       'none',
       'on',
@@ -158,12 +158,12 @@ describe('editing the agenda', () => {
 
   test('keeps the class at its step, with its games paused', () => {
     const { plan } = edited(arrive, step('vote', { id: 'new' }), slides, missions);
-    expect([plan.at, plan.slide, gamesOf(plan)]).toEqual([2, 2, 'paused']);
+    expect([plan.at, plan.slide, gamesStatus(plan)]).toEqual([2, 2, 'paused']);
   });
 
   test('resets the current slide and games if the edit removed them', () => {
     const { plan } = edited(arrive, { ...slides, slides: ['only'] });
-    expect([plan.slide, gamesOf(plan)]).toEqual([0, 'none']);
+    expect([plan.slide, gamesStatus(plan)]).toEqual([0, 'none']);
   });
 
   test('refuses an edit that was made to another agenda than the present one', () => {
@@ -219,16 +219,16 @@ describe('a stored agenda in the old format of rounds', () => {
   test('is upgraded, whichever step it is at, to the same agenda that clients were already shown', () => {
     const upgraded = FALLBACK_STEPS.map((_, index) => {
       const state = at(FALLBACK_STEPS, index);
-      const { plan } = upgradeAgenda(state, GO).reduce(withEvent, state);
-      expect(plan).toEqual(shownAgenda(state.plan));
-      return plan.at;
+      const { agenda } = upgradeAgenda(state, GO).reduce(withEvent, state);
+      expect(agenda).toEqual(shownAgenda(state.agenda));
+      return agenda.at;
     });
     expect(upgraded).toEqual([0, 0, 1, 1, 2, 3, 3, 4, 5]);
   });
 
   test('is upgraded to a valid agenda even if its steps are in an unusual order', () => {
     const odd = ['ask', 'sit', 'end', 'look-back'].map((kind) => step(kind, { lesson: 'crossing' }));
-    const { steps } = shownAgenda(at(odd, 1).plan);
+    const { steps } = shownAgenda(at(odd, 1).agenda);
     expect(steps.map(({ kind }) => kind)).toEqual(['arrive', 'end', 'discuss']);
     expect(v.is(agendaSchema(PROTOCOLS), steps)).toBe(true);
   });

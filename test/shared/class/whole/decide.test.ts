@@ -52,7 +52,7 @@ describe('joining a class', () => {
     const rekeyed = events(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'new' }));
     expect(rekeyed).toEqual([{ type: 'rekeyed', student: 's1', token: 'new' }]);
     const after = rekeyed.reduce(withEvent, state);
-    expect(after.students.get('s1')).toEqual({ token: 'new', place: at('R1', 'P1') });
+    expect(after.present.get('s1')).toEqual({ token: 'new', place: at('R1', 'P1') });
   });
 
   test('replacing the token of an unknown student is refused', () => {
@@ -68,7 +68,7 @@ describe('the seat command', () => {
     expect(newRoomsFor(PROTOCOLS, state, command, around())).toBe(2);
     const after = ruled(state, command, ['R1', 'R2']).reduce(withEvent, state);
     expect(after.rooms).toEqual(['R1', 'R2']);
-    expect([...after.students.values()].map(({ place }) => place?.room)).toEqual([
+    expect([...after.present.values()].map(({ place }) => place?.room)).toEqual([
       'R1',
       'R2',
       'R1',
@@ -88,7 +88,7 @@ describe('the seat command', () => {
   test('with the option all, reseats every student in new rooms', () => {
     const after = ruled(given(...TWO), { type: 'seat', all: true }, ['R2']).reduce(withEvent, given(...TWO));
     expect(after.rooms).toEqual(['R2']);
-    expect([...after.students.values()].map(({ place }) => place?.seat)).toEqual(['P1', 'P2', 'P3']);
+    expect([...after.present.values()].map(({ place }) => place?.seat)).toEqual(['P1', 'P2', 'P3']);
   });
 
   test('is refused when nobody is waiting', () => {
@@ -144,7 +144,7 @@ describe('moving students', () => {
   test('close returns the room’s students to the waiting room', () => {
     const after = ruled(given(...TWO), { type: 'close', room: 'R1' }).reduce(withEvent, given(...TWO));
     expect(after.rooms).toEqual([]);
-    expect([...after.students.values()].map(({ place }) => place)).toEqual([null, null, null]);
+    expect([...after.present.values()].map(({ place }) => place)).toEqual([null, null, null]);
     refused(decideClass(PROTOCOLS, given(...TWO), { type: 'close', room: 'R2' }, around()), 'not-in-class');
   });
 });
@@ -170,7 +170,7 @@ describe('rounds', () => {
 
   test('a game from an older log has no start time', () => {
     const state = given(...TWO, { type: 'played', room: 'R1', session: 'g' });
-    expect(state.played).toEqual([
+    expect(state.games).toEqual([
       { round: 1, room: 'R1', roomNumber: 1, session: 'g', at: null, lesson: null, gone: false },
     ]);
   });
@@ -190,7 +190,7 @@ describe('rounds', () => {
     const erase = (session: string, due: boolean) => (before: ClassState) =>
       events(decideClassInternal(PROTOCOLS, before, { type: 'erase', session, due }));
     const after = [...erase('a', true)(state), ...erase('b', false)(state)].reduce(withEvent, state);
-    expect(after.played).toEqual([
+    expect(after.games).toEqual([
       { round: 1, room: 'R1', roomNumber: 1, session: 'a', at: 5, lesson: null, gone: true },
     ]);
     expect(erase('a', true)(after)).toEqual([]);
@@ -219,7 +219,7 @@ describe('rounds', () => {
     const after = events(
       decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R1', session: 'g', at: 5 }),
     ).reduce(withEvent, state);
-    expect(after.played).toEqual([
+    expect(after.games).toEqual([
       { round: 2, room: 'R1', roomNumber: 1, session: 'g', at: 5, lesson: null, gone: false },
     ]);
     refused(decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R7', session: 'g', at: 5 }), 'not-in-class');
@@ -231,13 +231,13 @@ describe('a stored poll', () => {
     const grades = { chosen: 'missed', value: 'lucky', open: null, known: 'right' } as const;
     const guessed = { type: 'guessed', ask: 1, student: 's1', guess: GUESS, grades } as const;
     const state = given(...TWO, FROZEN, { ...guessed, grades: { ...grades, chosen: 'right' } }, guessed);
-    expect(state.asks[0]?.guesses.get('s1')).toEqual({ grades });
+    expect(state.polls[0]?.guesses.get('s1')).toEqual({ grades });
   });
 
   test('remembers each student’s room and seat, even after they move or leave', () => {
     const state = given(...TWO, roomed('R2'), FROZEN, { type: 'guessed', ask: 1, student: 's1', guess: GUESS });
     const moved = [placed('s1', at('R2', 'A1')), { type: 'left', student: 's2' } as const].reduce(withEvent, state);
-    expect(moved.asks[0]?.asked).toEqual(
+    expect(moved.polls[0]?.asked).toEqual(
       new Map([
         ['s1', at('R1', 'P1')],
         ['s2', at('R1', 'A1')],
@@ -247,7 +247,10 @@ describe('a stored poll', () => {
 
   test('is on until the event that ends it', () => {
     const shown = given(...TWO, FROZEN, { type: 'closed', ask: 1 }, { type: 'shown', ask: 1 });
-    expect([shown, withEvent(shown, { type: 'thawed', ask: 1 })].map(({ asks }) => asks[0]?.on)).toEqual([true, false]);
+    expect([shown, withEvent(shown, { type: 'thawed', ask: 1 })].map(({ polls }) => polls[0]?.on)).toEqual([
+      true,
+      false,
+    ]);
   });
 });
 
@@ -278,7 +281,7 @@ test('only one student can command a room’s red army, and they cannot have a s
 test('reducing the number of armies unseats the students of the removed armies', () => {
   const room = { ...CLASS_DEFAULTS.room, armies: 2 };
   const state = given(...TWO, placed('s3', at('R1', 'A3')), { type: 'settled', settings: { ...CLASS_DEFAULTS, room } });
-  expect([...state.students.values()].map(({ place }) => place?.seat ?? null)).toEqual(['P1', 'A1', null]);
+  expect([...state.present.values()].map(({ place }) => place?.seat ?? null)).toEqual(['P1', 'A1', null]);
 });
 
 test('settings, locking and a new link are logged as events, and a no-op is not', () => {
@@ -314,6 +317,6 @@ describe('lessons of the class', () => {
 
   test('a game remembers which lesson it was played for', () => {
     const state = given(roomed('R1'), { type: 'played', room: 'R1', session: 'x', lesson: 'a' });
-    expect(state.played).toMatchObject([{ session: 'x', lesson: 'a' }]);
+    expect(state.games).toMatchObject([{ session: 'x', lesson: 'a' }]);
   });
 });

@@ -8,13 +8,14 @@ import { fieldsOf, unionMembers } from '../../../support/union-members.ts';
 const sorted = (words) => words.trim().split(/\s+/).sort();
 
 const STATE = `
-  code name link linkFromPassphrase addedLinks team keyCorrections ticketKeys passphrase settings locked rehearsal trialEnds listedOnly linksOnly
-  sections meeting sittings confirmedSitting plans taught labels upcoming schedule planEdits term students absent left deleted
-  arrived rooms members round played expired missions battles scores tracksRules turnout closed lessons assignments drafts lastDraft start attempts
-  attemptRooms unscored worksheets earlierWork quizzes warmUp namedWarmUps people portfolio shelves marking
-  keepDays discussions tallies highlight plan standstills clockGaps asks sheets chronicles trails hands dealtWith tries overdue pins`;
+  code name ownerTokenHash linkFromPassphrase addedLinks team keyCorrections ticketKeys passphrase settings locked rehearsal
+  trialEnds listedOnly linksOnly sections sitting sittings confirmedSitting pastAgendas taughtAgendas topics upcoming schedule
+  agendaEdits term present absent left deleted arrivalCount rooms members round games expired nights battles scores tracksRules
+  turnout closedActivities lessons assignments drafts lastDraft termStart attempts attemptRooms unscored worksheets earlierWork
+  quizzes warmUp namedWarmUps personCount portfolio shelves gradebook keepDays discussions tallies highlight agenda standstills
+  clockGaps polls progressSheets chronicles trails hands dealtWith tries overdue pins`;
 
-const DESK = `
+const DASHBOARD = `
   role you otherSection team code name meetings planEdits meeting recess absent locked rehearsal settings
   marching students flagged lockedOut rooms unreadable damaged played lessons assignments drafts warmUp ticket sealed counting countables battles
   marking keeping warnings discussion highlight agenda roster records sections sittings linksOnly rosterOnly
@@ -25,7 +26,7 @@ test('every field of ClassState is on the list reviewed for ending a sitting and
 });
 
 test('every field of DashboardView is on the list reviewed for what an assistant may see', () => {
-  expect(fieldsOf('shared/wire/class-view.ts', 'DashboardView')).toEqual(sorted(DESK));
+  expect(fieldsOf('shared/wire/class-view.ts', 'DashboardView')).toEqual(sorted(DASHBOARD));
 });
 
 test.each([

@@ -28,10 +28,10 @@ function inClass(protocol, people, kind) {
   teach({ type: 'set-steps', steps: ['arrive', kind].map((one) => ({ kind: one, minutes: null })) });
   for (let i = 0; i < people; i += 1) internal({ type: 'arrive', token: `t${i}` });
   return GAMES.map((session, i) => {
-    if (i === 0 || kind === 'play') teach({ type: 'go', from: state.plan.at, to: 1 });
+    if (i === 0 || kind === 'play') teach({ type: 'go', from: state.agenda.at, to: 1 });
     if (kind === 'missions') internal({ type: 'next-mission', room: 'R1', after: GAMES[i - 1] ?? null, present: [] });
     apply({ events: [{ type: 'played', room: 'R1', session }] });
-    return [...state.students.values()].map(({ place }) => (place.role === 'player' ? place.seat : place.role));
+    return [...state.present.values()].map(({ place }) => (place.role === 'player' ? place.seat : place.role));
   });
 }
 

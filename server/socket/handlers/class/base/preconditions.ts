@@ -8,7 +8,7 @@ import type { Caller } from '#server/socket/caller.ts';
 import type { Student } from '#shared/class/base/people.ts';
 import type { Device } from '#shared/class/people/devices/devices.ts';
 
-type Serve<Subject, Payload, Given> = (subject: Subject, payload: Payload, caller: Caller) => Given;
+type Serve<DiscussedQuestion, Payload, Given> = (subject: DiscussedQuestion, payload: Payload, caller: Caller) => Given;
 
 /** Wraps a handler that requires the socket to have entered a class as its instructor. */
 export function asInstructor<Payload, Given>(serve: Serve<Classroom, Payload, Given>) {

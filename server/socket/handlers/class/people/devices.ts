@@ -26,7 +26,7 @@ export const DEVICE_HANDLERS = {
     if (!preview)
       return (await admission.signIn(device.token, { mine, token: earlier })) ?? { ok: true, code, token: link };
     const name = nameIn(device.record, personalData.of) ?? device.record.id;
-    const typed = typedUnder(personalData.enrolled(), device, earlier);
+    const typed = typedUnder(personalData.deviceLookup(), device, earlier);
     const asked = typed.length > 0 && { typed: typedWork(classroom, typed) };
     return { ok: true, code, token: link, name, in: device.student !== null, ...asked };
   }),
@@ -99,7 +99,7 @@ export async function attend(
 function typedWork({ state, personalData }: Classroom, pseudonyms: readonly string[]): TypedWork {
   const attended = [
     ...state.term.ended.map(({ marks, unmarked = [] }) => [...Object.keys(marks), ...unmarked]),
-    [...state.students.keys()],
+    [...state.present.keys()],
   ];
   const meetings = attended.flatMap((all, i) =>
     pseudonyms.some((who) => all.includes(who)) ? sittingOf(state, i + 1).meeting : [],

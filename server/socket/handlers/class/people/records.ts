@@ -43,7 +43,7 @@ export const RECORD_HANDLERS = {
         const view = withSection(classroom.state, personalData.register, listed);
         const record = personalData.recordOf(view.record);
         const { adjustments = {}, uploaded = {} } = record ?? {};
-        const unapproved = record === null ? [] : unapprovedIn(personalData.enrolled(), record);
+        const unapproved = record === null ? [] : unapprovedIn(personalData.deviceLookup(), record);
         return {
           ...view,
           ...(record && record.pseudonyms.length > 0 && { devices: deviceViews(classroom.state, record) }),

@@ -83,7 +83,11 @@ export async function classCreatorOf(
   return refused('not-a-teacher', { label: signedIn.account.label });
 }
 
-export function linkOwnerAccount(classroom: Classroom, who: SignedInUser, link: string): Promise<Refused | null> {
+export function linkOwnerAccount(
+  classroom: Classroom,
+  who: SignedInUser,
+  ownerTokenHash: string,
+): Promise<Refused | null> {
   // A repeated `openClass` finds the class, whose link may have been replaced since.
-  return tie(classroom, OWNER.id, who, { ...classroom.state, link });
+  return tie(classroom, OWNER.id, who, { ...classroom.state, ownerTokenHash });
 }

@@ -27,7 +27,7 @@ test('starting battles in nine rooms takes no more database commits than startin
   const counts = [];
   for (const rooms of [1, ROOMS]) {
     const live = await classOf(6 * rooms);
-    counts.push((await commitsOfNext(live, () => live.classroom.state.played.length === rooms)).length);
+    counts.push((await commitsOfNext(live, () => live.classroom.state.games.length === rooms)).length);
   }
   expect(counts[1]).toBe(counts[0]);
 });
@@ -36,7 +36,7 @@ test('battles that end together are marked in at most two commits, and everybody
   const live = await classOf(6 * ROOMS);
   await live.next();
   await live.pass(30);
-  const isMarked = () => [...live.classroom.state.marking.games.values()].every(({ marked }) => marked);
+  const isMarked = () => [...live.classroom.state.gradebook.games.values()].every(({ marked }) => marked);
   const marks = (await commitsOfNext(live, isMarked)).filter((types) => types.includes('marked'));
   expect(marks.flat().filter((type) => type === 'marked')).toHaveLength(ROOMS);
   expect(marks.length).toBeLessThanOrEqual(2);
@@ -57,7 +57,7 @@ test('a game that cannot be read does not keep the others from being marked, and
     stream === broken ? Promise.reject(new Error()) : read(stream, after),
   );
   const errors = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  const marked = () => [...live.classroom.state.marking.games.values()].map((game) => game.marked);
+  const marked = () => [...live.classroom.state.gradebook.games.values()].map((game) => game.marked);
   await live.next();
   await live.desk.ask('shortlist', {});
   errors.mockRestore();

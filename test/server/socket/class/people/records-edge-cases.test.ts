@@ -167,7 +167,7 @@ test('deleting a student removes their pause answers, votes and warm-up', () => 
   const both = <Value>(value: Value) => new Map(['s1', 's2'].map((student) => [student, value]));
   const before = {
     ...NO_CLASS,
-    asks: [{ asked: both({}), guesses: both({}) }],
+    polls: [{ asked: both({}), guesses: both({}) }],
     discussions: [{ first: both('a'), second: both('b'), origin: { students: ['s1', 's2'] } }],
     warmUp: { solutions: both([]), shown: { student: 's1', moves: [] } },
   } as unknown as typeof NO_CLASS;

@@ -5,7 +5,7 @@ import { CLASS_DEFAULTS, withEvent } from '../../../../support/class-state.ts';
 import { NO_CLASS } from '#shared/class/whole/class.ts';
 import { judgeGame } from '#shared/host/base/judge-game.ts';
 import { sessionStream } from '#shared/host/base/stream-names.ts';
-import { highlightedSubject, shortlistOf } from '#shared/host/class/meetings/discussion-subject.ts';
+import { highlightedQuestion, shortlistOf } from '#shared/host/class/meetings/discussion-questions.ts';
 import { headerFor } from '../../../../support/play.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
@@ -52,6 +52,6 @@ test('a class’s shortlist of games to discuss starts with one that broke agree
 
   read.mockClear();
   expect(await shortlistOf(deps, state)).toEqual(list);
-  expect(await highlightedSubject(deps, state)).toMatchObject({ origin: { session: '0' }, film: {} });
+  expect(await highlightedQuestion(deps, state)).toMatchObject({ origin: { session: '0' }, film: {} });
   expect(read.mock.calls.length).toBeLessThanOrEqual(list.length + 1);
 });

@@ -75,9 +75,9 @@ async function taught(store: Store, shape = SHAPE): Promise<{ log: WholeLog; who
 
 /** What the class needs, as of the last meeting and this one. */
 function needsOf(state: ClassState) {
-  return [state.meeting - 1, state.meeting].map((meeting) => {
+  return [state.sitting - 1, state.sitting].map((meeting) => {
     const viewed = { protocols: PROTOCOLS, state, week: weekOf(state, { meeting }) };
-    const standings = [...state.students.keys()].map((who) => [who, standingsOfStudent(viewed, { pseudonyms: [who] })]);
+    const standings = [...state.present.keys()].map((who) => [who, standingsOfStudent(viewed, { pseudonyms: [who] })]);
     return classNeeds(PROTOCOLS, Object.fromEntries(standings));
   });
 }

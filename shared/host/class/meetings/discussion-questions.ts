@@ -7,7 +7,7 @@ import {
   highlightedMoment,
   momentId,
 } from '#shared/class/meetings/discussion/open-discussion.ts';
-import type { SubjectToOpen, Subject } from '#shared/class/meetings/discussion/discussion.ts';
+import type { QuestionToOpen, DiscussedQuestion } from '#shared/class/meetings/discussion/discussion.ts';
 import type { GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
 import { debriefMoments, momentsToCome, sittingOfGame } from '#shared/class/meetings/discussion/debrief.ts';
 import { candidateMomentsIn, type CandidateMoment } from '#shared/class/meetings/discussion/candidate-moments.ts';
@@ -16,9 +16,9 @@ import {
   FEWEST_MOMENTS,
   pickBestMoments,
   momentQuestions,
-  subjectOfMove,
+  questionOfMove,
   type MomentQuestion,
-  type RankedSubject,
+  type RankedQuestion,
 } from '#shared/class/meetings/discussion/instructive-moments.ts';
 import { conceptsToCome, questionAgainst, refutedBefore } from '#shared/class/meetings/discussion/follow-up.ts';
 import { sessionsIn } from '#shared/class/meetings/rooms/games.ts';
@@ -49,8 +49,8 @@ type Ranking = ReturnType<typeof pickBestMoments>;
 const MAX_EVENTS = 100_000;
 
 /** The best moment that the meeting hasn't discussed, for a client that has no shortlist. In a debrief, that is the next. */
-export async function bestSubject(deps: Deps, state: MeetingsState): Promise<SubjectToOpen> {
-  const [next] = await subjectsAt(deps, state, momentsToCome(state));
+export async function bestQuestion(deps: Deps, state: MeetingsState): Promise<QuestionToOpen> {
+  const [next] = await questionsAt(deps, state, momentsToCome(state));
   if (next !== undefined) return withFootage(deps, state, next);
   const seed = seedOf(deps, state, state.discussions.length);
   const found = await search(deps, state, discussionsOfMeeting(state), () => seed);
@@ -70,8 +70,8 @@ export async function previewOf(
   state: MeetingsState,
   moment: GameMoment,
 ): Promise<readonly ShortlistEntry[]> {
-  const subjects = await subjectsAt(deps, state, [moment]);
-  const entries = subjects.map((subject) => ({ ...subject, id: momentId(subject), game: null, asked: null }));
+  const questions = await questionsAt(deps, state, [moment]);
+  const entries = questions.map((discussed) => ({ ...discussed, id: momentId(discussed), game: null, asked: null }));
   return withGames(deps, state, entries);
 }
 
@@ -88,14 +88,14 @@ function withGames(deps: Deps, state: MeetingsState, entries: readonly Shortlist
 }
 
 /** The shortlist's highlighted entry, with the frames of its game's film and its table of rounds. */
-export async function highlightedSubject(deps: Deps, state: MeetingsState): Promise<SubjectToOpen> {
+export async function highlightedQuestion(deps: Deps, state: MeetingsState): Promise<QuestionToOpen> {
   const entry = highlightedIn(await entriesOf(deps, state), highlightedMoment(state));
-  if (entry === undefined) return bestSubject(deps, state);
+  if (entry === undefined) return bestQuestion(deps, state);
   return entry.asked === null ? withFootage(deps, state, entry) : { resume: entry.asked.number };
 }
 
-async function withFootage(deps: Deps, state: MeetingsState, subject: Subject): Promise<SubjectToOpen> {
-  const { question, origin } = await withPartners(deps, state, subject);
+async function withFootage(deps: Deps, state: MeetingsState, discussed: DiscussedQuestion): Promise<QuestionToOpen> {
+  const { question, origin } = await withPartners(deps, state, discussed);
   const game = await readGame(deps, state, origin?.session);
   if (origin === null || game === null) return { question, origin };
   const { header, events, verdict } = game;
@@ -107,8 +107,12 @@ async function withFootage(deps: Deps, state: MeetingsState, subject: Subject): 
 }
 
 /** A moment's question is the same in its preview and in every sitting. A moment that is gone, or makes no question, is left out. */
-async function subjectsAt(deps: Deps, state: MeetingsState, moments: readonly GameMoment[]): Promise<RankedSubject[]> {
-  const subjects: RankedSubject[] = [];
+async function questionsAt(
+  deps: Deps,
+  state: MeetingsState,
+  moments: readonly GameMoment[],
+): Promise<RankedQuestion[]> {
+  const questions: RankedQuestion[] = [];
   for (const { session, seq, seat } of moments) {
     const sitting = sittingOfGame(state, session);
     const stopped = sitting === null ? [] : stoppedMovesIn(await deps.archive.recall({ meeting: sitting }), sitting);
@@ -118,15 +122,15 @@ async function subjectsAt(deps: Deps, state: MeetingsState, moments: readonly Ga
     // A move that was stopped comes last, and is more telling than the correction that followed it.
     const move = candidateMomentsIn(protocol, game).findLast((one) => one.seq === seq && one.seat === seat);
     const seedFor = (name: string): string =>
-      versionedSeed(protocol, `${state.link} ${session} ${name}`, NEWEST_GENERATOR);
-    const subject = move && subjectOfMove(protocol, move, seedFor);
-    if (subject) subjects.push(subject);
+      versionedSeed(protocol, `${state.ownerTokenHash} ${session} ${name}`, NEWEST_GENERATOR);
+    const discussed = move && questionOfMove(protocol, move, seedFor);
+    if (discussed) questions.push(discussed);
   }
-  return subjects;
+  return questions;
 }
 
 /** Caches the ranking, which every dashboard requests and the Next button needs again. It changes only when a game does. */
-const RANKED = memo<Promise<readonly RankedSubject[]>>();
+const RANKED = memo<Promise<readonly RankedQuestion[]>>();
 
 /** The entries, without their games. This step's own questions don't affect the ranking, so the list is stable. */
 async function entriesOf(deps: Deps, state: MeetingsState): Promise<readonly ShortlistEntry[]> {
@@ -134,28 +138,28 @@ async function entriesOf(deps: Deps, state: MeetingsState): Promise<readonly Sho
   const earlier = discussionsOfMeeting(state).filter((one) => !own.includes(one));
   const seed = seedOf(deps, state, own[0] === undefined ? state.discussions.length : own[0].number - 1);
   const fewest = Math.max(FEWEST_MOMENTS, own.length + 1);
-  const { played, marking, meeting, settings } = state;
+  const { games, gradebook, sitting, settings } = state;
   const belief = refutedBefore(meetingProtocol(deps.protocols, state).outline, state);
   const seedFor = (name: string): string => `${seed} ${name}`;
-  const inputs = [state.members, played, marking.games, meeting, settings, seed, fewest, belief] as const;
-  const rank = (): Promise<readonly RankedSubject[]> =>
+  const inputs = [state.members, games, gradebook.games, sitting, settings, seed, fewest, belief] as const;
+  const rank = (): Promise<readonly RankedQuestion[]> =>
     RANKED([...inputs, earlier.map(momentId).join(), deps.leadingConcepts().join()], async () =>
       withFollowUp(deps, state, await search(deps, state, earlier, seedFor, fewest), seedFor),
     );
-  const included = await subjectsAt(deps, state, debriefMoments(state));
+  const included = await questionsAt(deps, state, debriefMoments(state));
   const ranked = included.length > 0 ? included : await rank();
   const unranked = own.map(({ question, origin }) => ({ question, origin, upset: null, erring: 0 }));
   const ids = [...ranked, ...unranked].map(momentId);
   return [...ranked, ...unranked]
     .filter((one, i) => ids.indexOf(momentId(one)) === i)
-    .map((subject) => {
-      const id = momentId(subject);
+    .map((discussed) => {
+      const id = momentId(discussed);
       const asked = own.findLast((one) => momentId(one) === id);
       const voters = new Set(asked && [...asked.first.keys(), ...asked.second.keys()]).size;
       return {
-        ...subject,
+        ...discussed,
         id,
-        question: (asked ?? subject).question,
+        question: (asked ?? discussed).question,
         game: null,
         asked: asked === undefined ? null : { number: asked.number, stage: asked.stage, voters },
       };
@@ -174,13 +178,17 @@ function withFollowUp(deps: Deps, state: MeetingsState, ranked: Ranking, seedFor
 
 /** Students never see the hash of the instructor's link, so they can't regenerate the question to find its answer. */
 function seedOf({ protocols }: Deps, state: MeetingsState, discussions: number): string {
-  return versionedSeed(meetingProtocol(protocols, state), `${state.link} ${discussions}`, state.plan.generator ?? 1);
+  return versionedSeed(
+    meetingProtocol(protocols, state),
+    `${state.ownerTokenHash} ${discussions}`,
+    state.agenda.generator ?? 1,
+  );
 }
 
 async function search(
   deps: Deps,
   state: MeetingsState,
-  earlier: readonly Subject[],
+  earlier: readonly DiscussedQuestion[],
   seedFor: (name: string) => string,
   fewest?: number,
 ): Promise<Ranking> {
@@ -226,16 +234,16 @@ async function candidatesOfMeeting(
   state: MeetingsState,
   protocol: PlayedProtocol,
 ): Promise<readonly CandidateMoment[]> {
-  const { meeting } = state;
-  const sessions = sessionsIn(state, { meeting })
-    .filter((one) => state.marking.games.has(one))
+  const { sitting } = state;
+  const sessions = sessionsIn(state, { meeting: sitting })
+    .filter((one) => state.gradebook.games.has(one))
     .toReversed();
   const upsets = new Map<string, Failure['kind'] | null>();
   for (const session of sessions) {
     const summary = await deps.verdicts.summary(session).catch(logUnreadable(deps, state, session));
     if (summary !== null) upsets.set(session, summary.upset);
   }
-  const stopped = stoppedMovesIn(state, meeting);
+  const stopped = stoppedMovesIn(state, sitting);
   const candidates = new Map<string, readonly CandidateMoment[]>();
   for (const kinds of [['split', 'astray', 'alone'], [null]]) {
     let size = 0;
@@ -250,14 +258,18 @@ async function candidatesOfMeeting(
 }
 
 /** A record names one player for each seat, but a partner on that seat made the move too. */
-async function withPartners<S extends Subject>(deps: Deps, { played, members }: MeetingsState, subject: S): Promise<S> {
-  const { origin } = subject;
+async function withPartners<S extends DiscussedQuestion>(
+  deps: Deps,
+  { games, members }: MeetingsState,
+  discussed: S,
+): Promise<S> {
+  const { origin } = discussed;
   const { game } = splitInstanceId(origin?.session ?? '');
-  const room = played.find(({ session }) => session === game)?.room;
-  if (origin === null || room === undefined || origin.students.length === 0) return subject;
+  const room = games.find(({ session }) => session === game)?.room;
+  if (origin === null || room === undefined || origin.students.length === 0) return discussed;
   const during = await roomAsOfGame(deps, room, game).catch(() => null);
   const partners = [...(during === null ? [] : sightsIn(during))].flatMap(([member, sight]) =>
     sight === origin.seat ? (members.get(room)?.get(member) ?? []) : [],
   );
-  return { ...subject, origin: { ...origin, students: [...new Set([...origin.students, ...partners])] } };
+  return { ...discussed, origin: { ...origin, students: [...new Set([...origin.students, ...partners])] } };
 }
