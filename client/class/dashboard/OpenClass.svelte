@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { openClass } from '../../platform/net/instructor-credentials.ts';
-  import { openDemo } from '../../platform/net/demo-class.ts';
+  import { openDemo } from '../meetings/demo-class.ts';
   import { m } from '#messages';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { Reply } from '../../platform/net/response.ts';

@@ -11,7 +11,7 @@
   import { copyRehearsalEdits } from '../../model/unsaved-agenda.ts';
   import { m } from '#messages';
   import OpenClass from '../OpenClass.svelte';
-  import { isDemo } from '#client/platform/net/demo-class.ts';
+  import { isDemo } from '../../meetings/demo-class.ts';
   import { openSocket } from '#client/platform/net/open-socket.ts';
   import type { ClientSocket } from '#client/platform/net/socket-interface.ts';
   import { demoStep, projectRehearsal, rehearsedIn } from '../../meetings/rehearsal.ts';

@@ -3,7 +3,7 @@
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { goToDashboard } from '#client/platform/browser/navigation.ts';
   import { m } from '#messages';
-  import { markAsDemo } from '#client/platform/net/demo-class.ts';
+  import { markAsDemo } from '../../meetings/demo-class.ts';
   import type { Reply } from '#client/platform/net/response.ts';
   import Icon from '#client/ui/parts/Icon.svelte';
   import TextField from '#client/ui/parts/TextField.svelte';

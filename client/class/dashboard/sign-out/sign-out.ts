@@ -4,7 +4,7 @@ import type { DashboardView } from '#shared/wire/class-view.ts';
 import { isTiedHere, recallAccount } from '#client/platform/net/campus-account.ts';
 import type { Connection } from '#client/platform/net/connection.svelte.ts';
 import type { Credential } from '#client/platform/net/credentials.ts';
-import { isDemo } from '#client/platform/net/demo-class.ts';
+import { isDemo } from '../../meetings/demo-class.ts';
 import { dropAllOwnClasses, isLinkSaved, storedOwnClasses } from '#client/platform/net/instructor-credentials.ts';
 import { askOnce } from '#client/platform/net/join-requests.ts';
 import { openSocket } from '#client/platform/net/open-socket.ts';

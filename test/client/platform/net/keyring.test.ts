@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { fitsInCookie } from '#shared/wire/keyring.ts';
 import { recallAccount, rememberAccount } from '#client/platform/net/campus-account.ts';
 import { noteClass, recallClassNote } from '#client/platform/net/class-notes.ts';
-import { markAsDemo } from '#client/platform/net/demo-class.ts';
+import { markAsDemo } from '#client/class/meetings/demo-class.ts';
 import {
   isLinkSaved,
   noteLinkSaved,

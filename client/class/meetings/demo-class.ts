@@ -1,8 +1,8 @@
 /** A demo is a rehearsal that goes to its games by itself. Only the browser that opened it knows that it is one. */
-import { recall, remember } from '../browser/storage.ts';
-import { forgetOwnClass, openClass } from './instructor-credentials.ts';
-import { forgetVisit } from './recent-visits.ts';
-import type { Reply } from './response.ts';
+import { recall, remember } from '../../platform/browser/storage.ts';
+import { forgetOwnClass, openClass } from '../../platform/net/instructor-credentials.ts';
+import { forgetVisit } from '../../platform/net/recent-visits.ts';
+import type { Reply } from '../../platform/net/response.ts';
 
 export const markAsDemo = (code: string): void => void remember(`demo/${code}`, 'on');
 
