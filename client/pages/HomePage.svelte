@@ -13,7 +13,7 @@
   import { playableProtocols } from '../protocol.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
   import type { Reply } from '../platform/net/response.ts';
-  import { openRoom } from '../platform/net/join-requests.ts';
+  import { openRoom } from '../platform/net/open-room.ts';
   import { HAS_SERVER, HAS_SIGN_IN, withBase } from '../platform/browser/base.ts';
   import NeedsServer from '../ui/parts/NeedsServer.svelte';
   import Page from '../ui/parts/Page.svelte';

@@ -17,8 +17,7 @@
   import RoomFull from '../class/rooms/RoomFull.svelte';
   import StudentMarks from '../class/dashboard/gradebook/StudentMarks.svelte';
   import StudentsTab from '../class/dashboard/students/StudentsTab.svelte';
-  import Gradebook from '../class/dashboard/gradebook/Gradebook.svelte';
-  import StoredSheets from '../class/dashboard/gradebook/StoredSheets.svelte';
+  import MarksTab from '../class/dashboard/gradebook/MarksTab.svelte';
   import { m } from '#messages';
   import Later from '../ui/parts/Later.svelte';
   import { Connection } from '../platform/net/connection.svelte.ts';
@@ -258,8 +257,7 @@
           </StudentsTab>
         {:else if tab === 'marks'}
           {#if rehearsalOf(view) === undefined}<WayBackIn {model} {view} {credential} onlyIfUrgent />{/if}
-          <Gradebook {model} {view} bind:openedId={address.column} />
-          {#if model.may('co-instructor')}<StoredSheets {model} {view} />{/if}
+          <MarksTab {model} {view} bind:openedId={address.column} />
         {:else}
           <SettingsTab {model} {view} {credential} {oncredential} />
         {/if}

@@ -2,6 +2,8 @@
   import { onDestroy, onMount, untrack } from 'svelte';
   import { loadedProtocolOf, classProtocols } from '../class/model/class-protocols.ts';
   import WallRecess from '../class/steps/WallRecess.svelte';
+  import WallHomework, { projectedHomework } from '../class/homework/WallHomework.svelte';
+  import { provideProjectorPanels } from '../class/steps/panels.ts';
   import WallReplay from '../class/projector/WallReplay.svelte';
   import { asTyped, inviteAddress } from '../platform/net/invite-address.svelte.ts';
   import WithAnyProtocol from '../ui/parts/WithAnyProtocol.svelte';
@@ -32,6 +34,8 @@
 
   /** The projector view for the class. It shows no controls, but responds to a presentation clicker. */
   let { credential }: { credential: Credential } = $props();
+
+  provideProjectorPanels({ projectedHomework, WallHomework });
 
   const protocols = classProtocols();
   // The model is created only once, because a different credential creates a new component.

@@ -13,8 +13,12 @@
     adoptLink,
     ownClasses,
     recallOwnClass,
-    recoverDashboard,
+    replacementToken,
+    useReplacementToken,
   } from '../../platform/net/instructor-credentials.ts';
+  import { askOnce } from '../../platform/net/ask-once.ts';
+  import { openSocket } from '../../platform/net/open-socket.ts';
+  import type { Reply } from '../../platform/net/response.ts';
   import SignedIn from './SignedIn.svelte';
 
   /** Stands in for a dashboard that can't be opened. It says why, and recovers a class with its passphrase. */
@@ -33,6 +37,13 @@
   // Holds the code from the URL until the user types another.
   let typed = $derived(code === '' ? '' : formatCode(code));
 
+  async function recoverDashboard(wanted: string): Promise<Reply<'recover'>> {
+    const request = { code: wanted, passphrase, token: replacementToken(wanted) };
+    const reply = await askOnce((connection) => connection.request('recover', request), openSocket(wanted, true));
+    if (reply.ok) useReplacementToken(wanted);
+    return reply;
+  }
+
   async function recover(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (recovering) return;
@@ -43,7 +54,7 @@
     else if (passphrase === '' && secret === null) error = { at: 'passphrase', words: m.dashboard_passphrase_missing };
     else {
       recovering = true;
-      const reply = await (secret === null ? recoverDashboard(wanted, passphrase) : adoptLink(wanted, secret));
+      const reply = await (secret === null ? recoverDashboard(wanted) : adoptLink(wanted, secret));
       recovering = false;
       const credential = reply.ok ? recallOwnClass(wanted) : null;
       if (credential !== null) return onrecovered(credential);

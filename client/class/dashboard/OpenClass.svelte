@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { openClass } from '../../platform/net/instructor-credentials.ts';
+  import { openClass } from '../model/open-class.ts';
   import { openDemo } from '../meetings/demo-class.ts';
   import { m } from '#messages';
   import { refusalWords } from '../../ui/words/refusals.ts';

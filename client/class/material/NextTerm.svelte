@@ -4,7 +4,7 @@
   import { FILE_LIMITS, sizeFault } from '#shared/files/text-file.ts';
   import { saveText } from '../../platform/browser/save-file.ts';
   import { m } from '#messages';
-  import { downloadPictures } from '../../platform/net/pictures.ts';
+  import { downloadPictures } from '../model/download-pictures.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { inLocalTime } from '../meetings/dates.ts';

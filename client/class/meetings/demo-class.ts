@@ -1,6 +1,7 @@
 /** A demo is a rehearsal that goes to its games by itself. Only the browser that opened it knows that it is one. */
 import { recall, remember } from '../../platform/browser/storage.ts';
-import { forgetOwnClass, openClass } from '../../platform/net/instructor-credentials.ts';
+import { forgetOwnClass } from '../../platform/net/instructor-credentials.ts';
+import { openClass } from '../model/open-class.ts';
 import { forgetVisit } from '../../platform/net/recent-visits.ts';
 import type { Reply } from '../../platform/net/response.ts';
 

@@ -9,7 +9,8 @@
   import { STARS_A_NIGHT } from '../../game/room/campaign/score.ts';
   import { roomRanksOf, type RoomProgress } from '../rooms/campaign-progress.ts';
   import RoomStars from '../rooms/RoomStars.svelte';
-  import { nameWords, waitingStudents } from '../rooms/seat-options.ts';
+  import { waitingStudents } from '../rooms/seat-options.ts';
+  import { nameWords } from '../model/student-names.ts';
   import { tileGridFor } from './name-size.ts';
   import WallName from './WallName.svelte';
 

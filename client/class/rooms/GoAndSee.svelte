@@ -16,7 +16,7 @@
     withoutOutcomes,
     type PersonInRoom,
   } from './people.ts';
-  import { shownName } from './people-words.ts';
+  import { shownName } from '../model/student-names.ts';
   import PeopleList from './PeopleList.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import VisitDialog from './VisitDialog.svelte';

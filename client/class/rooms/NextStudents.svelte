@@ -2,7 +2,7 @@
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { PersonInRoom } from './people.ts';
-  import { shownName } from './people-words.ts';
+  import { shownName } from '../model/student-names.ts';
   import PeopleList from './PeopleList.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 

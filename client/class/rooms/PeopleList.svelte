@@ -4,7 +4,8 @@
   import Badge from '../../ui/parts/Badge.svelte';
   import NeedChip from './NeedChip.svelte';
   import { helpNeedOf, type PersonInRoom } from './people.ts';
-  import { hintWords, shownName, statusWords } from './people-words.ts';
+  import { hintWords, statusWords } from './people-words.ts';
+  import { shownName } from '../model/student-names.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 
   interface Props {

@@ -11,7 +11,7 @@
   import NextGame from './NextGame.svelte';
   import NamesSwitch from './NamesSwitch.svelte';
   import { studentStatuses, withoutOutcomes } from './people.ts';
-  import { shownName } from './people-words.ts';
+  import { shownName } from '../model/student-names.ts';
   import { watchRooms, type CardSize, type RoomCardModel } from './room-card-model.svelte.ts';
   import RoomCard from './RoomCard.svelte';
   import RunControls from './RunControls.svelte';

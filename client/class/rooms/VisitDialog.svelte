@@ -15,10 +15,10 @@
     mistakeWords,
     hintQuestionWords,
     hintWords,
-    shownName,
     statusWords,
     weakSpotWords,
   } from './people-words.ts';
+  import { shownName } from '../model/student-names.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import SeatMirror from './SeatMirror.svelte';
   import { workDialog } from './work-dialog.ts';

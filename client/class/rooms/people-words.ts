@@ -44,10 +44,6 @@ export function hintWords({ hasHadHint, sinceHint }: PersonInRoom): string {
   return hasHadHint ? m.people_hinted() : '';
 }
 
-export function shownName({ name }: Pick<PersonInRoom, 'name'>): string {
-  return hidden.names ? m.people_anonymous() : (name ?? m.room_nameless());
-}
-
 const IN_PUZZLE = {
   'not-begun': m.people_puzzle_unbegun,
   'dead-end': m.people_puzzle_lost,

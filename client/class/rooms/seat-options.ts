@@ -6,6 +6,7 @@ import type { SeatView } from '#shared/wire/room-view.ts';
 import { m } from '#messages';
 import { oncePerStudent } from '../../ui/words/identities.ts';
 import type { Cast } from '../../ui/words/protocol-words.ts';
+import { nameWords } from '../model/student-names.ts';
 
 interface OptionGroup {
   readonly label: string;
@@ -14,10 +15,6 @@ interface OptionGroup {
 
 export function waitingStudents({ students }: DashboardView): readonly StudentOfClass[] {
   return oncePerStudent(students).filter(({ place }) => place === null);
-}
-
-export function nameWords({ name }: Pick<StudentOfClass, 'name'>): string {
-  return name ?? m.room_nameless();
 }
 
 /** Rooms are numbered in the order they were opened. */

@@ -1,16 +1,18 @@
 <script lang="ts" module>
   import type { DashboardView } from '#shared/wire/class-view.ts';
-  import HomeworkOffer from '../homework/HomeworkOffer.svelte';
-  import WallHomework, { projectedHomework } from '../homework/WallHomework.svelte';
   import { lectureFor } from '../meetings/meeting-list.ts';
   import RecapLink from '../meetings/RecapLink.svelte';
+  import ReleaseKeys from '../results/ReleaseKeys.svelte';
+  import TicketReview from '../results/TicketReview.svelte';
   import StepLayout from '../rooms/StepLayout.svelte';
   import { m } from '#messages';
-  import Said from '../../ui/parts/Said.svelte';
+  import Fold from '../../ui/parts/Fold.svelte';
   import ClassScore from './ClassScore.svelte';
   import Finale from './discuss/Finale.svelte';
+  import KeyPoints from './KeyPoints.svelte';
+  import { dashboardPanels } from './panels.ts';
   import type { StepPanelProps, ProjectorProps, StepInfo } from './step-views.ts';
-  import { projector as ticketProjector, termsTable, ticketResults } from './ticket.svelte';
+  import { projector as ticketProjector } from './ticket.svelte';
   import { isOnlyPlay, traitsOf } from '#shared/class/model/step-traits.ts';
 
   /** How many students are still on the ticket. Key points reveal answers, so they wait for these students or Next. */
@@ -40,6 +42,8 @@
 
 <script lang="ts">
   let { model, view, onroom }: StepPanelProps<'end'> = $props();
+
+  const { HomeworkOffer, Diagnosis, OwnResults } = dashboardPanels();
 </script>
 
 <StepLayout {model} {view} {onroom}>
@@ -56,11 +60,15 @@
       <p>{m.end_games_played({ count: gamesIn(view) })}</p>
     </div>
   {:else}
-    {@render ticketResults(model, view)}
+    <ReleaseKeys {model} {view} meeting={view.meeting} />
+    <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
+    <OwnResults ticket={view.ticket} scope={{ meeting: view.meeting }} {model} />
+    {#if view.ticket.fixed}
+      <Fold heading={m.answers_ticket_grid()}><TicketReview {model} {view} /></Fold>
+    {/if}
   {/if}
 </StepLayout>
 
-<!-- svelte-ignore const_tag_deprecated (svelte-check can't export a snippet that uses $derived) -->
 {#snippet projector({ model, view, protocol }: ProjectorProps<'end'>)}
   {#if finishing(view) > 0}
     {@render ticketProjector({ model, view, protocol, left: null })}
@@ -71,53 +79,12 @@
       note={m.end_games_played({ count: gamesIn(view) })}
     />
   {:else if protocol.lecture}
-    {@const lecture = lectureFor(protocol.lecture, view)}
-    {@const last = view.played.findLast(({ meeting }) => meeting === view.meeting)}
-    <!-- A meeting without battles or nights gets the key points of its last lesson. -->
-    {@const hasSeries = view.agenda.steps.some((one) => ['battles', 'nights'].includes(traitsOf(one).games ?? ''))}
-    {@const lesson = hasSeries ? undefined : protocol.lessons?.builtIn.find(({ id }) => id === last?.lesson)}
-    {@const homework = projectedHomework(view)}
-    <div class="paper">
-      <div class="points">
-        <h1>{m.wall_remember()}</h1>
-        <ol class="points">
-          {#each lesson?.cards.slice(0, 3) ?? [] as { text }, i (i)}
-            <li><Said {text} /></li>
-          {:else}
-            {#each lecture.takeaways as words, i (i)}<li>{words()}</li>{/each}
-          {/each}
-        </ol>
-        {#if last !== undefined}<p>{m.wall_thanks()}</p>{/if}
-      </div>
-      {#if homework.length === 0}{@render termsTable(lecture)}{:else}<WallHomework {view} {homework} />{/if}
-    </div>
+    <KeyPoints {view} {protocol} lecture={lectureFor(protocol.lecture, view)} />
   {/if}
 {/snippet}
 
 <style>
   .result {
     order: -1;
-  }
-  .paper {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto;
-    align-items: center;
-    gap: 4vw;
-    min-height: 0;
-    padding: 2vh 4vw;
-    font-size: min(3.2vh, 1.9vw);
-  }
-  .points {
-    display: grid;
-    gap: 3vh;
-  }
-  h1 {
-    font: 400 5vh / 1.2 var(--font-body);
-    color: var(--ink-2);
-  }
-  ol {
-    padding-left: 1.6em;
-    list-style: decimal;
-    font: 700 min(3.9vh, 2.2vw) / 1.25 var(--font-display);
   }
 </style>

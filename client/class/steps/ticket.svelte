@@ -1,20 +1,12 @@
 <script lang="ts" module>
   import { QUESTION_LIMITS, type OwnQuestion } from '#shared/class/model/questions.ts';
   import { conceptsOf } from '#shared/learning/questions/concepts.ts';
-  import type { DashboardView } from '#shared/wire/class-view.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
   import ConceptChoice from '../homework/ConceptChoice.svelte';
   import { isAnsweredCell } from '../results/answer-rows.ts';
-  import MostMissed from '../results/MostMissed.svelte';
   import { watchTicket } from '../results/ticket-results.svelte.ts';
   import TicketGrid from '../results/TicketGrid.svelte';
-  import TicketReview from '../results/TicketReview.svelte';
-  import Fold from '../../ui/parts/Fold.svelte';
-  import OwnResults from '../results/OwnResults.svelte';
-  import ReleaseKeys from '../results/ReleaseKeys.svelte';
   import type { Lecture } from '../model/protocol-parts.ts';
   import { formatMinutes } from '../model/step-times.ts';
-  import Diagnosis from '../results/Diagnosis.svelte';
   import { m } from '#messages';
   import QuestionList from '../../learning/questions/QuestionList.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
@@ -23,6 +15,7 @@
   import { sentences } from '../../ui/words/text.ts';
   import AnswerSwitches from '../results/AnswerSwitches.svelte';
   import StepLayout from '../rooms/StepLayout.svelte';
+  import { dashboardPanels } from './panels.ts';
 
   export const info: StepInfo<'ticket'> = {
     about: m.plan_about_ticket,
@@ -46,12 +39,13 @@
     backWarning: ({ view: { ticket } }) => (ticket.finished + ticket.finishing > 0 ? m.ticket_back() : ''),
   };
 
-  export { projector, editor, termsTable, ticketResults };
+  export { projector, editor, termsTable };
 </script>
 
 <script lang="ts">
   let { model, view, onroom }: StepPanelProps<'ticket'> = $props();
 
+  const { MostMissed } = dashboardPanels();
   // svelte-ignore state_referenced_locally (a dashboard keeps its model)
   const results = watchTicket(model, () => view);
   const { finished, students } = $derived(view.ticket);
@@ -69,15 +63,6 @@
   {#snippet aside()}<MostMissed {model} {view} {results} />{/snippet}
   <TicketGrid {model} {results} />
 </StepLayout>
-
-{#snippet ticketResults(model: ClassModel, view: DashboardView)}
-  <ReleaseKeys {model} {view} meeting={view.meeting} />
-  <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
-  <OwnResults ticket={view.ticket} scope={{ meeting: view.meeting }} {model} />
-  {#if view.ticket.fixed}
-    <Fold heading={m.answers_ticket_grid()}><TicketReview {model} {view} /></Fold>
-  {/if}
-{/snippet}
 
 {#snippet projector({ view: { ticket }, protocol, left }: Omit<ProjectorProps<'ticket'>, 'step'>)}
   <div class="ticket">

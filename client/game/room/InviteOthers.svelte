@@ -4,7 +4,7 @@
   import { goToRoom } from '../../platform/browser/navigation.ts';
   import { m } from '#messages';
   import { openFork, type ForkReply } from '../../platform/net/fork-game.ts';
-  import { openRoom } from '../../platform/net/join-requests.ts';
+  import { openRoom } from '../../platform/net/open-room.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import type { RoomProps } from '../model/room-model.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';

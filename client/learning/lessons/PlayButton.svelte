@@ -6,7 +6,7 @@
   import { m } from '#messages';
   import { startSoloWorker } from '../../platform/net/solo-worker-socket.ts';
   import { recallName } from '../../platform/net/credentials.ts';
-  import { playWithBots } from '../../platform/net/join-requests.ts';
+  import { playWithBots } from '../../platform/net/open-room.ts';
   import type { Reply } from '../../platform/net/response.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
 

@@ -1,21 +1,18 @@
 /** The instructor tokens of the classes that this browser leads. They are stored, so they survive a reload. */
-import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { siteAddress } from '../browser/public-url.svelte.ts';
 import { newToken } from './new-token.ts';
-import { noteClassStarted, removeAccountClass, accountProofFields, recallAccount } from './campus-account.ts';
+import { removeAccountClass, recallAccount } from './campus-account.ts';
 import { forgetClassNote } from './class-notes.ts';
 import type { Connection } from './connection.svelte.ts';
 import type { Credential } from './credentials.ts';
 import { forgetOpenedDashboardLinks, tryTokens } from './link-secrets.ts';
 import type { Failure } from './retry-when-busy.ts';
-import type { Reply } from './response.ts';
-import { askOnce } from './join-requests.ts';
+import { askOnce } from './ask-once.ts';
 import { forgetVisit, noteVisit } from './recent-visits.ts';
 import { openSocket } from './open-socket.ts';
 import { saveFile } from '../browser/save-file.ts';
-import { askToPersist, forget, keysUnder, recall, remember } from '../browser/storage.ts';
-import type { ClassSettings } from '#shared/class/parts/rooms.ts';
+import { forget, keysUnder, recall, remember } from '../browser/storage.ts';
 
 /** The replacement tokens that this page has requested, by code. Another tab may delete the stored ones. */
 const asked = new Map<string, string>();
@@ -129,37 +126,6 @@ async function mayOwn(connection: Connection, code: string): Promise<boolean> {
   if (token === null) return false;
   const reply = await connection.request('enterClass', { code, token, attended: 0 });
   return reply.ok ? !('you' in reply.class) : reply.code !== 'bad-token';
-}
-
-/** The token of a request without a successful response. A retry reuses it and gets the same class. */
-let unanswered: string | null = null;
-
-export async function openClass(
-  password: string,
-  plan: readonly MeetingStep[] = BATTLE_AGENDAS[50],
-  more: { readonly settings?: ClassSettings; readonly rehearsal?: true } = {},
-): Promise<Reply<'openClass'>> {
-  const token = (unanswered ??= newToken());
-  const secrets = password === '' ? {} : { password };
-  const reply = await askOnce((connection) =>
-    connection.request('openClass', { token, plan: [...plan], ...more, ...secrets, ...accountProofFields() }),
-  );
-  if (!reply.ok) return reply;
-  unanswered = null;
-  askToPersist();
-  rememberOwnClass(reply);
-  noteClassStarted(reply);
-  return reply;
-}
-
-export async function recoverDashboard(code: string, passphrase: string): Promise<Reply<'recover'>> {
-  const token = replacementToken(code);
-  const reply = await askOnce(
-    (connection) => connection.request('recover', { code, passphrase, token }),
-    openSocket(code, true),
-  );
-  if (reply.ok) useReplacementToken(code);
-  return reply;
 }
 
 /** A class's replacement token. It is stored before the request is sent, so that a lost response locks nobody out. */

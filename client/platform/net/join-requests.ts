@@ -1,21 +1,15 @@
 /** Requests that are sent before entering a room or a class. */
 import type { SelfIdentification } from '#shared/class/students/identify.ts';
-import type { Seat } from '#shared/engine/game/seats.ts';
-import type { RoomCommand } from '#shared/engine/room/commands.ts';
-import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import { nameTakenRefusal } from '#shared/wire/refusal.ts';
 import { classCredentials, credentialsNamed } from './student-credentials.ts';
-import { Connection } from './connection.svelte.ts';
-import { soloSocket } from './solo-worker-socket.ts';
-import { NEW_BALANCER_KEY, rememberBalancerKey } from './balancer-key.ts';
+import { askOnce } from './ask-once.ts';
+import type { Connection } from './connection.svelte.ts';
+import { rememberBalancerKey } from './balancer-key.ts';
 import { sharedRequester } from './kept-connections.ts';
 import { openSocket } from './open-socket.ts';
-import { connectSocket } from './socket-interface.ts';
-import { newId } from './new-id.ts';
 import { newToken } from './new-token.ts';
 import {
   rememberName,
-  rememberRoomCredential,
   roomCredentials,
   type Credential,
   type CredentialStore,
@@ -26,20 +20,6 @@ import type { Offline, Reply } from './response.ts';
 import type { Failure } from './retry-when-busy.ts';
 import { wantSeat } from './wanted-seat.ts';
 import { forget, recall, remember, tabStorage } from '../browser/storage.ts';
-import { showBusyUntil } from '../browser/waiting-button.ts';
-
-/** Opens a connection for `use`, and closes it afterwards. A new room or class may be opened on any server. */
-export async function askOnce<Result>(
-  use: (connection: Connection) => Promise<Result>,
-  line = connectSocket(NEW_BALANCER_KEY, { brief: true }),
-): Promise<Result> {
-  const connection = new Connection(line);
-  try {
-    return await showBusyUntil(use(connection));
-  } finally {
-    connection.close();
-  }
-}
 
 /** `brief`: no other request is going to follow. */
 export async function lookUpCode(code: string, brief = false): Promise<Reply<'look'>> {
@@ -203,44 +183,4 @@ export async function claimMembership(
   }
   if (reply.ok ? reply.in : reply.code === 'claim-over') forgetToken(code, name);
   return reply;
-}
-
-export async function openRoom(
-  name: string,
-  settings: RoomSettings,
-  where: 'server' | 'browser' = 'server',
-): Promise<Reply<'open'>> {
-  const line = where === 'browser' ? soloSocket() : undefined;
-  const reply = await askOnce((connection) => connection.request('open', { name, settings }), line);
-  if (!reply.ok) return reply;
-  rememberJoinedRoom(reply, name);
-  wantSeat(reply.code);
-  return reply;
-}
-
-/**
- * Opens a local room, fills all other seats with bots, and starts the game. A player without a seat sees everything,
- * and may play the red army. If only the opening succeeds, the player can do the rest in the lobby.
- */
-export function playWithBots(name: string, seat: Seat | null, settings: RoomSettings): Promise<Reply<'open'>> {
-  return askOnce(async (connection) => {
-    const reply = await connection.request('open', { name, settings });
-    if (!reply.ok) return reply;
-    rememberJoinedRoom(reply, name);
-    const { code, token } = reply;
-    const entered = await connection.request('enter', { code, token, session: null, have: 0 });
-    const steps: readonly RoomCommand[] = [
-      ...(seat === null ? [] : [{ type: 'sit', seat } as const]),
-      { type: 'fill' },
-      { type: 'start' },
-    ];
-    // The commands are sent together, and carried out in this order.
-    if (entered.ok) await Promise.all(steps.map((command) => connection.request('arrange', { id: newId(), command })));
-    return reply;
-  }, soloSocket());
-}
-
-function rememberJoinedRoom({ code, token }: Credential, name: string): void {
-  rememberRoomCredential({ code, token }, name.trim());
-  rememberName(name);
 }

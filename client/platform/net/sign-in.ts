@@ -11,7 +11,7 @@ import {
 } from './campus-account.ts';
 import type { Credential } from './credentials.ts';
 import { dropOwnClass, recallOwnClass } from './instructor-credentials.ts';
-import { askOnce } from './join-requests.ts';
+import { askOnce } from './ask-once.ts';
 import { sharedRequester } from './kept-connections.ts';
 import { holdOpenedLink } from './link-secrets.ts';
 import { openSocket } from './open-socket.ts';

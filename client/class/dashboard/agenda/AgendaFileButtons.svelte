@@ -10,7 +10,8 @@
   import { agendaFaultWords } from '#client/ui/words/agenda-faults.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import type { agendaDraftOf } from './agenda-draft.ts';
-  import { downloadPictures, getPictureUploader } from '#client/platform/net/pictures.ts';
+  import { getPictureUploader } from '#client/platform/net/pictures.ts';
+  import { downloadPictures } from '../../model/download-pictures.ts';
   import FileButton from '../../material/FileButton.svelte';
 
   interface Props extends DashboardProps {

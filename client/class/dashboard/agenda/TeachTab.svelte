@@ -8,6 +8,11 @@
   import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
   import { isConceptsGridShown } from '../../model/concepts-grid.svelte.ts';
   import ClassConcepts from '../../results/ClassConcepts.svelte';
+  import Diagnosis from '../../results/Diagnosis.svelte';
+  import MostMissed from '../../results/MostMissed.svelte';
+  import OwnResults from '../../results/OwnResults.svelte';
+  import HomeworkOffer from '../../homework/HomeworkOffer.svelte';
+  import { provideDashboardPanels } from '../../steps/panels.ts';
   import type { StepPanelProps } from '../../steps/step-views.ts';
   import { currentNotes, stepViewsOf } from '../../steps/table.ts';
   import { isAwaitingStudents } from './just-play.ts';
@@ -22,6 +27,8 @@
     onread: () => void;
   }
   let { model, view, onroom, access, onedit, onread }: Props = $props();
+
+  provideDashboardPanels({ MostMissed, Diagnosis, OwnResults, HomeworkOffer });
 
   const protocols = classProtocols();
   const protocol = $derived(loadedProtocolOf(protocols, view.settings.room));

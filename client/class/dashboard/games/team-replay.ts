@@ -5,7 +5,7 @@
 import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
 import type { Connection } from '#client/platform/net/connection.svelte.ts';
 import type { Credential } from '#client/platform/net/credentials.ts';
-import { askOnce } from '#client/platform/net/join-requests.ts';
+import { askOnce } from '#client/platform/net/ask-once.ts';
 import { openSocket } from '#client/platform/net/open-socket.ts';
 import { withRetry } from '#client/platform/net/retry-when-busy.ts';
 import { RETRYABLE_REFUSALS } from '#client/replay/library/room-games.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick, untrack } from 'svelte';
+  import { tick, untrack, type Snippet } from 'svelte';
   import {
     averageOf,
     cellOf,
@@ -17,7 +17,6 @@
   import Choice from '#client/ui/parts/Choice.svelte';
   import { markKindWords } from '#client/ui/words/marks.ts';
   import { fitsSearch } from '../students/search.ts';
-  import StudentDialog from '../students/StudentDialog.svelte';
   import UploadDialog from '../uploaded-marks/UploadDialog.svelte';
   import UploadSettings from '../uploaded-marks/UploadSettings.svelte';
   import Diagnosis from '../../results/Diagnosis.svelte';
@@ -41,8 +40,10 @@
   interface Props extends DashboardProps {
     /** The id of the column that is shown instead of the term. */
     openedId?: string | null;
+    /** A student's dialog, which covers more subjects than their marks. */
+    studentDialog: Snippet<[record: string, marks: Snippet, onclose: () => void]>;
   }
-  let { model, view, openedId = $bindable(null) }: Props = $props();
+  let { model, view, openedId = $bindable(null), studentDialog }: Props = $props();
 
   const uid = $props.id();
 
@@ -308,9 +309,9 @@
     />
   {/if}
   {#if student !== null}
-    <StudentDialog {model} record={student} onclose={() => void closeStudent()}>
-      <StudentMarks {model} {view} record={student} gradebook={fetched} />
-    </StudentDialog>
+    {const record = $derived(student)}
+    {#snippet marks()}<StudentMarks {model} {view} {record} gradebook={fetched} />{/snippet}
+    {@render studentDialog(record, marks, () => void closeStudent())}
   {/if}
 </section>
 

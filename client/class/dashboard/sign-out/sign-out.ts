@@ -6,7 +6,7 @@ import type { Connection } from '#client/platform/net/connection.svelte.ts';
 import type { Credential } from '#client/platform/net/credentials.ts';
 import { isDemo } from '../../meetings/demo-class.ts';
 import { dropAllOwnClasses, isLinkSaved, storedOwnClasses } from '#client/platform/net/instructor-credentials.ts';
-import { askOnce } from '#client/platform/net/join-requests.ts';
+import { askOnce } from '#client/platform/net/ask-once.ts';
 import { openSocket } from '#client/platform/net/open-socket.ts';
 import { tellOtherTabs } from '#client/platform/net/other-tabs.ts';
 import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';

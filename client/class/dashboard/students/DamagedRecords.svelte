@@ -4,7 +4,7 @@
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
-  import { shownName } from '../../rooms/people-words.ts';
+  import { shownName } from '../../model/student-names.ts';
   import { m } from '#messages';
   import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
   import Dialog from '#client/ui/parts/Dialog.svelte';

@@ -7,7 +7,7 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
-  import { nameWords } from '../../rooms/seat-options.ts';
+  import { nameWords } from '../../model/student-names.ts';
   import MergeButton from './MergeButton.svelte';
   import { mergeSuggester } from './suggested-merges.ts';
 

@@ -10,7 +10,8 @@
   import SureButton from '#client/ui/parts/SureButton.svelte';
   import TextField from '#client/ui/parts/TextField.svelte';
   import PickForm from '#client/ui/parts/PickForm.svelte';
-  import { movesFor, nameWords, placeWords, swapsFor } from '../../rooms/seat-options.ts';
+  import { movesFor, placeWords, swapsFor } from '../../rooms/seat-options.ts';
+  import { nameWords } from '../../model/student-names.ts';
 
   interface Props extends DashboardProps {
     one: StudentOfClass;

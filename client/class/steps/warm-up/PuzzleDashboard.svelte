@@ -11,7 +11,7 @@
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { studentStatuses, type PersonInRoom } from '../../rooms/people.ts';
-  import { shownName } from '../../rooms/people-words.ts';
+  import { shownName } from '../../model/student-names.ts';
   import StepLayout from '../../rooms/StepLayout.svelte';
   import { atMove, shownAttemptTitle } from './attempt-frame.ts';
   import AttemptPlayer from './AttemptPlayer.svelte';

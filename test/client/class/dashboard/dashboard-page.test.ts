@@ -17,6 +17,7 @@ import { rosterEffect } from '#shared/class/students/roster-effect.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { deskView, fakeModel, STUDENTS, student } from '../../support/dashboard.ts';
 import { listed } from '../../../support/listed.ts';
+import { withPanels } from '../../support/step-panels.ts';
 
 const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
 const press = (name: RegExp | string) => fireEvent.click(screen.getByRole('button', { name }));
@@ -319,7 +320,7 @@ test('the wrap-up counts students who finished the exit ticket apart from those 
   const view = deskView({ ticket: { ...deskView().ticket, students: 3, finished: 1, finishing: 1 } });
   const { model, request } = fakeModel(view);
   request.mockResolvedValue({ ok: true, marks: {}, standings: {} });
-  render(End, { model, view, step: { kind: 'end' }, access });
+  render(withPanels(End), { model, view, step: { kind: 'end' }, access });
   screen.getByText(/^1 of 3 finished the exit ticket, and 1 is still answering/);
   expect(endInfo.next({ view }).warning).toBe('Ends the exit ticket for 1 student who is still answering.');
 });

@@ -2,7 +2,7 @@ import { paxos } from '#shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import Gradebook from '#client/class/dashboard/gradebook/Gradebook.svelte';
+import MarksTab from '#client/class/dashboard/gradebook/MarksTab.svelte';
 import AssignDialog from '#client/class/homework/AssignDialog.svelte';
 import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
@@ -65,7 +65,7 @@ async function open(gradebook = TERM, rest = {}) {
     studentWork: { standings: STANDINGS['r-Ann'], work: [{ scope: { meeting: 1 }, evidence: ANNS_EVIDENCE }] },
   };
   request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
-  const { rerender, unmount } = render(Gradebook, { model, view });
+  const { rerender, unmount } = render(MarksTab, { model, view });
   await vi.waitFor(() => screen.getByRole('grid'));
   const sent = (name: string) => request.mock.calls.filter(([one]) => one === name).map(([, payload]) => payload);
   const change = (changes: number) => rerender({ view: { ...view, marking: { ...view.marking, changes } } });

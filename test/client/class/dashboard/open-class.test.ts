@@ -8,12 +8,12 @@ import {
   forgetOwnClass,
   linkOf,
   replacementToken,
-  openClass,
   ownClasses,
   recallOwnClass,
   rememberOwnClass,
   useReplacementToken,
 } from '#client/platform/net/instructor-credentials.ts';
+import { openClass } from '#client/class/model/open-class.ts';
 import OpenClass from '#client/class/dashboard/OpenClass.svelte';
 import BackLinks from '#client/pages/home/BackLinks.svelte';
 import DesksPage from '#client/pages/OwnClassesPage.svelte';

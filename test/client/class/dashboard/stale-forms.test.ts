@@ -5,7 +5,7 @@ import OwnMarks from '#client/class/student/OwnMarks.svelte';
 import AssignmentDialog from '#client/class/dashboard/term/AssignmentDialog.svelte';
 import RosterCard from '#client/class/dashboard/roster/RosterCard.svelte';
 import StudentDialog from '#client/class/dashboard/students/StudentDialog.svelte';
-import Gradebook from '#client/class/dashboard/gradebook/Gradebook.svelte';
+import MarksTab from '#client/class/dashboard/gradebook/MarksTab.svelte';
 import { marksOf } from '#shared/class/marks/marks.ts';
 import { changeAdjustment, conflictsOf } from '#shared/class/students/adjustments.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
@@ -64,7 +64,7 @@ describe('a mark’s dialog', () => {
       return { ok: true, records: [], gradebook: bookOf(server.rows(ann), [homework(1)]) };
     };
     request.mockImplementation((name, payload) => Promise.resolve(answer(name, payload)));
-    const { rerender } = render(Gradebook, { model, view });
+    const { rerender } = render(MarksTab, { model, view });
     await fireEvent.click((await screen.findByRole('grid')).querySelector('tbody td:last-child button'));
     const tell = () => rerender({ view: { ...view, records: { ...view.records, changes: 1 } } });
     return { server, tell };

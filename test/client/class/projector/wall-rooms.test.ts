@@ -7,6 +7,7 @@ import WallGame from '#client/class/steps/WallGame.svelte';
 import { deskRoom, fakeClass, type DeskRoom } from '../../support/board.ts';
 import { deskView, student } from '../../support/dashboard.ts';
 import { PLAYING } from '../../support/agenda.ts';
+import { withPanels } from '../../support/step-panels.ts';
 
 let room: DeskRoom;
 afterEach(() => {
@@ -55,6 +56,6 @@ test('the projector gives the time left in words, so that it can’t be mistaken
 
 test('after a game without a lesson, the key points include the rule of the highest number', () => {
   const played = [{ round: 1, room: 'ROOM01', session: 'a', at: null, lesson: null, gone: false }];
-  render((anchor) => projector(anchor, () => ({ view: deskView({ played }), protocol: paxos })));
+  render(withPanels((anchor) => projector(anchor, () => ({ view: deskView({ played }), protocol: paxos }))));
   expect(screen.getByText(/highest-numbered report/)).toBeTruthy();
 });

@@ -11,6 +11,7 @@ import { generateQuestion } from '#shared/learning/questions/question.ts';
 import { cast } from '#client/protocols/paxos/words/cast.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { deskView } from '../../support/classes.ts';
+import { withPanels } from '../../support/step-panels.ts';
 
 afterEach(() => {
   cleanup();
@@ -89,7 +90,7 @@ async function showTicket() {
   ];
   const rows = { s1: 'rww', s2: 'rw?', s3: 'rw?', s4: 'w?-', s5: '---' };
   const model = show(
-    Ticket,
+    withPanels(Ticket),
     {
       students: students.with(3, { ...students[3], is: 'away' }).with(0, { ...students[0], struggle }),
       ticket: {
