@@ -15,7 +15,7 @@ import type { PlayerLog } from '#shared/engine/replay/perspective.ts';
 import type { Account } from '#shared/engine/replay/account.ts';
 import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 import type { Lazy } from './platform/browser/lazy.svelte.ts';
-import type { ClassWords, DashboardPart, Lecture } from './class/model/protocol-parts.ts';
+import type { ClassWords, DashboardPart, Lecture } from './class/base/protocol-parts.ts';
 import type { DiagramPart } from './ui/diagram/diagram-part.ts';
 import type { PuzzleKit } from './learning/puzzles/kit.ts';
 import type { Presenter } from './learning/questions/presenter.ts';

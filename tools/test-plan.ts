@@ -21,7 +21,7 @@ const QUICK = [
   'shared/host/{battle,idempotent-requests,registry,retention,snapshots,stream-writer,viewer-stream}',
   'server/{store/store-sqlite,http/app,socket/{door,fog,game,mistakes,class/class}}',
   'client/protocols/paxos/desk/desk-battle',
-  'client/{game/room/battle,class/rooms/people,replay/library/share,platform/net/connection,pages/home}',
+  'client/{game/room/battle,class/meetings/people,replay/library/share,platform/net/connection,pages/home}',
   'compat/golden/golden',
   'tools/{documents,look,messages,test-plan}',
 ];

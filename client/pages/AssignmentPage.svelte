@@ -3,8 +3,8 @@
   import { m } from '#messages';
   import { findJoinCode } from '#shared/wire/altered-links.ts';
   import { route } from '../platform/browser/navigation.ts';
-  import OpenAssignment from '../class/student/OpenAssignment.svelte';
-  import StudentIdentity, { type IdentityControls } from '../class/student/StudentIdentity.svelte';
+  import OpenAssignment from '../class/homework/student/OpenAssignment.svelte';
+  import StudentIdentity, { type IdentityControls } from '../class/people/student/StudentIdentity.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 
   /** Describes an assignment to anyone who has its link. The visitor need not be in the class. */

@@ -5,8 +5,8 @@
   import { formatCode } from '../platform/net/credentials.ts';
   import Later from '../ui/parts/Later.svelte';
   import { route } from '../platform/browser/navigation.ts';
-  import DeviceButton from '../class/student/devices/DeviceButton.svelte';
-  import StudentIdentity, { type IdentityControls } from '../class/student/StudentIdentity.svelte';
+  import DeviceButton from '../class/people/student/DeviceButton.svelte';
+  import StudentIdentity, { type IdentityControls } from '../class/people/student/StudentIdentity.svelte';
   import EnterByCode from '../game/room/joining/EnterByCode.svelte';
   import { playableProtocols } from '../protocol.ts';
   import { lazyClassPage, prefetchAfterJoining } from './after-joining.ts';
@@ -28,7 +28,7 @@
         {#if credential === null}
           <EnterByCode {code} of="class" onform={prefetch} onentered={refresh}>
             {#snippet homework(homework: readonly OpenHomework[], name: string)}
-              <Later part={() => import('../class/student/HomeworkList.svelte')}>
+              <Later part={() => import('../class/homework/student/HomeworkList.svelte')}>
                 {#snippet children(HomeworkList)}<HomeworkList view={{ code, homework }} {name} />{/snippet}
               </Later>
             {/snippet}

@@ -3,9 +3,9 @@
   import { findJoinCode } from '#shared/wire/altered-links.ts';
   import type { Credential } from '../platform/net/credentials.ts';
   import { goToDashboard, route } from '../platform/browser/navigation.ts';
-  import { preferTiedToken, recallOwnClass, useReplacementToken } from '../platform/net/instructor-credentials.ts';
-  import InstructorLink from '../class/dashboard/InstructorLink.svelte';
-  import NoLink from '../class/dashboard/NoLink.svelte';
+  import { preferTiedToken, recallOwnClass, useReplacementToken } from '../accounts/instructor-credentials.ts';
+  import InstructorLink from '../class/people/access/InstructorLink.svelte';
+  import NoLink from '../class/people/access/NoLink.svelte';
   import InDashboard from './InDashboard.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 

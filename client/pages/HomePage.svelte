@@ -21,8 +21,8 @@
   import { goToRoom, preloadRoomPage } from '../platform/browser/navigation.ts';
   import BackLinks from './home/BackLinks.svelte';
   import JoinForm from './home/JoinForm.svelte';
-  import { recallAccount } from '../platform/net/campus-account.ts';
-  import OpenClass from '../class/dashboard/OpenClass.svelte';
+  import { recallAccount } from '../accounts/campus-account.ts';
+  import OpenClass from '../class/whole/dashboard/OpenClass.svelte';
   import Story from './home/Story.svelte';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { friendsSettings } from '#shared/engine/room/battle.ts';

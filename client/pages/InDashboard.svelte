@@ -2,26 +2,26 @@
   import { onDestroy, untrack } from 'svelte';
   import type { DebriefPosition } from '#shared/wire/debrief.ts';
   import { keepFocusNear } from '../platform/browser/keep-focus.ts';
-  import { ClassModel } from '../class/model/class-model.svelte.ts';
-  import { hidden } from '../class/model/hidden.svelte.ts';
-  import { provideClassReplays } from '../class/model/replays.ts';
-  import { withRosterNames } from '../class/model/roster-names.ts';
-  import DashboardFrame from '../class/dashboard/DashboardFrame.svelte';
-  import { offersPlayOrTeach } from '../class/dashboard/agenda/just-play.ts';
-  import AgendaBar from '../class/dashboard/agenda/AgendaBar.svelte';
-  import AgendaEditor from '../class/dashboard/agenda/AgendaEditor.svelte';
-  import AgendaSheet from '../class/dashboard/agenda/AgendaSheet.svelte';
-  import SettingsTab from '../class/dashboard/settings/SettingsTab.svelte';
-  import { classProtocols, loadedProtocolOf } from '../class/model/class-protocols.ts';
-  import TeachTab from '../class/dashboard/agenda/TeachTab.svelte';
-  import RoomFull from '../class/rooms/RoomFull.svelte';
-  import StudentMarks from '../class/dashboard/gradebook/StudentMarks.svelte';
-  import StudentsTab from '../class/dashboard/students/StudentsTab.svelte';
-  import MarksTab from '../class/dashboard/gradebook/MarksTab.svelte';
+  import { ClassModel } from '../class/base/class-model.svelte.ts';
+  import { hidden } from '../class/base/hidden.svelte.ts';
+  import { provideClassReplays } from '../class/base/replays.ts';
+  import { withRosterNames } from '../class/people/roster-names.ts';
+  import DashboardFrame from '../class/whole/dashboard/DashboardFrame.svelte';
+  import { offersPlayOrTeach } from '../class/meetings/agenda/just-play.ts';
+  import AgendaBar from '../class/meetings/agenda/AgendaBar.svelte';
+  import AgendaEditor from '../class/meetings/agenda/AgendaEditor.svelte';
+  import AgendaSheet from '../class/meetings/agenda/AgendaSheet.svelte';
+  import SettingsTab from '../class/whole/dashboard/settings/SettingsTab.svelte';
+  import { classProtocols, loadedProtocolOf } from '../class/base/class-protocols.ts';
+  import TeachTab from '../class/whole/dashboard/TeachTab.svelte';
+  import RoomFull from '../class/meetings/rooms/RoomFull.svelte';
+  import StudentMarks from '../class/marks/gradebook/StudentMarks.svelte';
+  import StudentsTab from '../class/whole/dashboard/students/StudentsTab.svelte';
+  import MarksTab from '../class/whole/dashboard/MarksTab.svelte';
   import { m } from '#messages';
   import Later from '../ui/parts/Later.svelte';
   import { Connection } from '../platform/net/connection.svelte.ts';
-  import { openDashboardSocket } from '../platform/net/patched-socket.ts';
+  import { openDashboardSocket } from '../class/base/patched-socket.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { playableProtocols } from '../protocol.ts';
   import Notice from '../game/room/notices/Notice.svelte';
@@ -29,27 +29,27 @@
   import { refusalWords } from '../ui/words/refusals.ts';
   import { firstDebriefCursor } from '../platform/net/debrief-follow.svelte.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
-  import { forgetOwnClass } from '../platform/net/instructor-credentials.ts';
-  import { earliestExpiry, noteClass } from '../platform/net/class-notes.ts';
-  import NoLink from '../class/dashboard/NoLink.svelte';
-  import OpenAtPublicUrl from '../class/dashboard/OpenAtPublicUrl.svelte';
-  import WayBackIn from '../class/dashboard/WayBackIn.svelte';
-  import DamagedRecords from '../class/dashboard/students/DamagedRecords.svelte';
-  import RecordNotices from '../class/dashboard/students/RecordNotices.svelte';
-  import type { StudentFilter } from '../class/dashboard/students/student-list.ts';
-  import { rehearsalOf } from '../class/meetings/rehearsal.ts';
-  import { gameWords } from '../class/dashboard/games/session-words.ts';
-  import { DashboardAddress } from '../class/dashboard/dashboard-address.ts';
+  import { forgetOwnClass } from '../accounts/instructor-credentials.ts';
+  import { earliestExpiry, noteClass } from '../accounts/class-notes.ts';
+  import NoLink from '../class/people/access/NoLink.svelte';
+  import OpenAtPublicUrl from '../class/people/access/OpenAtPublicUrl.svelte';
+  import WayBackIn from '../class/people/access/WayBackIn.svelte';
+  import DamagedRecords from '../class/people/records/DamagedRecords.svelte';
+  import RecordNotices from '../class/people/records/RecordNotices.svelte';
+  import type { StudentFilter } from '../class/whole/dashboard/students/student-list.ts';
+  import { rehearsalOf } from '../class/meetings/rehearsal/rehearsal.ts';
+  import { gameWords } from '../class/meetings/games/session-words.ts';
+  import { DashboardAddress } from '../class/base/dashboard-address.ts';
   import { provideCast } from '../ui/parts/cast.ts';
   import { listed } from '../ui/words/text.ts';
   import LeadDebrief from './LeadDebrief.svelte';
   import { provideUpload } from '../platform/net/pictures.ts';
-  import SittingDialog from '../class/meetings/SittingDialog.svelte';
-  import MeetingsTab from '../class/dashboard/term/MeetingsTab.svelte';
-  import MeetingSummary from '../class/dashboard/term/MeetingSummary.svelte';
+  import SittingDialog from '../class/meetings/sittings/SittingDialog.svelte';
+  import MeetingsTab from '../class/whole/dashboard/term/MeetingsTab.svelte';
+  import MeetingSummary from '../class/whole/dashboard/term/MeetingSummary.svelte';
   import { fullDayWords } from '../ui/words/dates.ts';
   import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
-  import DashboardNotices from '../class/dashboard/students/DashboardNotices.svelte';
+  import DashboardNotices from '../class/whole/dashboard/DashboardNotices.svelte';
   import { FOR_GOOD } from '#shared/class/state/games.ts';
   import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 
@@ -193,7 +193,7 @@
       <h1 class="hidden">{title}</h1>
       <SittingDialog {model} {view} />
       {#if rehearsalOf(view) !== undefined}
-        <Later part={() => import('../class/dashboard/rehearsal/Rehearsal.svelte')}>
+        <Later part={() => import('../class/whole/dashboard/Rehearsal.svelte')}>
           {#snippet children(Rehearsal)}
             <Rehearsal {model} {view} onrecap={(meeting: number) => address.openMeeting(meeting)} />
           {/snippet}

@@ -26,13 +26,13 @@
   import Fold from '../ui/parts/Fold.svelte';
   import TextField from '../ui/parts/TextField.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import { visitPath } from '../platform/net/recent-visits.ts';
+  import { visitPath } from '../accounts/recent-visits.ts';
   import { backLinkWords } from '../ui/words/back-link.ts';
   import ImportGames from './ImportGames.svelte';
-  import { hidden } from '../class/model/hidden.svelte.ts';
-  import FileButton from '../class/material/FileButton.svelte';
-  import { recapPath } from '../class/meetings/recap-path.ts';
-  import { recallOwnClass } from '../platform/net/instructor-credentials.ts';
+  import { hidden } from '../class/base/hidden.svelte.ts';
+  import FileButton from '../class/base/parts/FileButton.svelte';
+  import { recapPath } from '../class/base/recap-path.ts';
+  import { recallOwnClass } from '../accounts/instructor-credentials.ts';
 
   const protocols = playableProtocols();
 

@@ -5,7 +5,7 @@
   import { m } from '#messages';
   import Page from '../ui/parts/Page.svelte';
   import { goBack, pushReplayAddress, replayOrigin } from '../platform/browser/navigation.ts';
-  import { visitAt } from '../platform/net/recent-visits.ts';
+  import { visitAt } from '../accounts/recent-visits.ts';
   import type { Names } from '../ui/words/named-cast.ts';
   import { backLinkWords } from '../ui/words/back-link.ts';
   import Soon from '../ui/parts/Soon.svelte';

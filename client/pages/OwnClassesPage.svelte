@@ -3,12 +3,12 @@
   import { m } from '#messages';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { goToDashboard } from '../platform/browser/navigation.ts';
-  import DashboardNote from '../class/dashboard/DashboardNote.svelte';
-  import OpenClass from '../class/dashboard/OpenClass.svelte';
-  import { ownClasses } from '../platform/net/instructor-credentials.ts';
+  import DashboardNote from '../class/people/access/DashboardNote.svelte';
+  import OpenClass from '../class/whole/dashboard/OpenClass.svelte';
+  import { ownClasses } from '../accounts/instructor-credentials.ts';
   import LoadClassButton from '../class/material/LoadClassButton.svelte';
-  import { recallClassNote } from '../platform/net/class-notes.ts';
-  import { recallAccount } from '../platform/net/campus-account.ts';
+  import { recallClassNote } from '../accounts/class-notes.ts';
+  import { recallAccount } from '../accounts/campus-account.ts';
   import { fullDayWords } from '../ui/words/dates.ts';
 
   const codes = ownClasses();

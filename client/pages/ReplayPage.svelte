@@ -44,7 +44,7 @@
       withLessonTitle(protocols, library, kept.card),
       openSession(protocols, kept.body),
       desk &&
-        import('../class/dashboard/games/team-replay.ts').then(({ fetchTeamReplay }) =>
+        import('../class/meetings/games/team-replay.ts').then(({ fetchTeamReplay }) =>
           fetchTeamReplay(desk, sessionOf(kept.card)),
         ),
     ]);

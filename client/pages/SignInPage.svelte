@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { m } from '#messages';
-  import { requireFreshSignIn } from '../platform/net/campus-account.ts';
+  import { requireFreshSignIn } from '../accounts/campus-account.ts';
   import type { Failure } from '../platform/net/retry-when-busy.ts';
-  import { continueSignIn, endVisit, recallVisit, takeSignInResponse } from '../platform/net/sign-in.ts';
+  import { continueSignIn, endVisit, recallVisit, takeSignInResponse } from '../accounts/sign-in.ts';
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import SignInButton from '../ui/parts/SignInButton.svelte';

@@ -7,7 +7,7 @@
   import { tabStorage } from '../platform/browser/storage.ts';
   import { m } from '#messages';
   import { isPlayableProtocol, offeredProtocols } from '../protocol.ts';
-  import Phone from '../class/steps/Phone.svelte';
+  import Phone from '../class/whole/student/Phone.svelte';
   import { formatCode } from '../platform/net/credentials.ts';
   import { provideSentHint } from '../ui/parts/sent-hint.ts';
   import { agendaStepName } from '../ui/words/by-id.ts';
@@ -16,13 +16,13 @@
   import Notice from '../game/room/notices/Notice.svelte';
   import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
   import ResumedNotice from '../game/room/notices/ResumedNotice.svelte';
-  import { classCredentials } from '../platform/net/student-credentials.ts';
+  import { classCredentials } from '../accounts/student-credentials.ts';
   import RoomPages from './RoomPages.svelte';
-  import type { ClassModel } from '../class/model/class-model.svelte.ts';
-  import NewSeat from '../class/student/NewSeat.svelte';
-  import NudgeNotice from '../class/student/NudgeNotice.svelte';
+  import type { ClassModel } from '../class/base/class-model.svelte.ts';
+  import NewSeat from '../class/meetings/student/NewSeat.svelte';
+  import NudgeNotice from '../class/meetings/student/NudgeNotice.svelte';
   import { newStuckReporter } from '#shared/wire/stumbles.ts';
-  import WaitingRoom from '../class/student/WaitingRoom.svelte';
+  import WaitingRoom from '../class/whole/student/WaitingRoom.svelte';
 
   interface Props {
     model: ClassModel;

@@ -7,7 +7,7 @@
   import { focusContent } from '../platform/browser/keep-focus.ts';
   import { tabStorage } from '../platform/browser/storage.ts';
   import { m } from '#messages';
-  import AttemptOver from '../class/student/AttemptOver.svelte';
+  import AttemptOver from '../class/whole/student/AttemptOver.svelte';
   import RoomDawn from '../game/dawn/RoomDawn.svelte';
   import { lastPlayedLesson, willSeatsRotate } from '../game/model/room-view.ts';
   import { isSoloCode } from '../platform/net/solo-room-code.ts';

@@ -3,9 +3,9 @@
   import { findJoinCode } from '#shared/wire/altered-links.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { route } from '../platform/browser/navigation.ts';
-  import { recallOwnClass } from '../platform/net/instructor-credentials.ts';
-  import InstructorLink from '../class/dashboard/InstructorLink.svelte';
-  import { projectedClass } from '../class/meetings/rehearsal.ts';
+  import { recallOwnClass } from '../accounts/instructor-credentials.ts';
+  import InstructorLink from '../class/people/access/InstructorLink.svelte';
+  import { projectedClass } from '../class/meetings/rehearsal/rehearsal.ts';
   import InWall from './InWall.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 

@@ -4,7 +4,7 @@
  * seconds of any countdown.
  */
 import { mount, onDestroy, unmount, untrack } from 'svelte';
-import type { ClassModel } from '../class/model/class-model.svelte.ts';
+import type { ClassModel } from '../class/base/class-model.svelte.ts';
 import type { RoomModel } from '../game/model/room-model.svelte.ts';
 import StartNotice from '../game/room/notices/StartNotice.svelte';
 import { BASE_PATH } from '../platform/browser/base.ts';

@@ -1,9 +1,9 @@
-import { ClassModel } from '../class/model/class-model.svelte.ts';
+import { ClassModel } from '../class/base/class-model.svelte.ts';
 import { RoomModel } from '../game/model/room-model.svelte.ts';
 import { recallRoomCredential } from '../platform/net/credentials.ts';
 import { notedDetour } from '../platform/net/detour-note.ts';
 import { connectTo } from '../platform/net/kept-connections.ts';
-import { classCredentials } from '../platform/net/student-credentials.ts';
+import { classCredentials } from '../accounts/student-credentials.ts';
 import { isPlayableProtocol, type Offered } from '../protocol.ts';
 import { beginDetour } from './detour.svelte.ts';
 

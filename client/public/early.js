@@ -42,7 +42,7 @@
   // If this script came from the cache, the fonts are there too. Otherwise they wait: see client/ui/styles/fonts.css.
   if (performance.getEntriesByName(document.currentScript.src)[0]?.transferSize !== 0) page.dataset.systemFonts = '';
 
-  // Whether a cookie is about to bring this browser's classes back. As in client/platform/net/keyring-cookie.ts.
+  // Whether a cookie is about to bring this browser's classes back. As in client/accounts/keyring-cookie.ts.
   const keyCookie = `key.${encodeURIComponent(location.origin + (page.dataset.base ?? ''))}=`;
   const hasCookies = !isEmbedded && window.origin !== 'null';
   const isPurged = hasCookies && recall('keyring') === null && document.cookie.includes(keyCookie);

@@ -1,7 +1,7 @@
 /** Everything that the recorders take from a release. `loadRelease` copies this file into the release and imports it there. */
-export { inLocalTime } from '#client/class/meetings/dates.ts';
+export { inLocalTime } from '#client/class/base/dates.ts';
 export { progress } from '#client/learning/progress/progress.svelte.ts';
-export { noteClassStarted, rememberAccount } from '#client/platform/net/campus-account.ts';
+export { noteClassStarted, rememberAccount } from '#client/accounts/campus-account.ts';
 export { saveLines } from '#client/replay/library/saved-lines.ts';
 export { anonymise } from '#client/replay/library/share/anonymise.ts';
 export { lastingLinkTo } from '#client/replay/library/share/lasting-link.ts';

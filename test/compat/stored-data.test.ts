@@ -3,8 +3,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { shiftDatesTo } from '#client/class/meetings/dates.ts';
-import { sheetsCsv } from '#client/class/dashboard/gradebook/sheets-csv.ts';
+import { shiftDatesTo } from '#client/class/base/dates.ts';
+import { sheetsCsv } from '#client/class/marks/exports/sheets-csv.ts';
 import { mergeProgress, NO_PROGRESS, parseProgress } from '#client/learning/progress/stored-progress.ts';
 import { restoreBackup } from '#server/store/backup.ts';
 import { databaseFileIn, openDataFolder } from '#server/store/open-data-folder.ts';
@@ -33,7 +33,7 @@ import { differences, drive, replay } from './replay.ts';
 import { folderWith, openCopy, openFolder, useEnglishBrowser } from './stored-data.ts';
 import * as todaysPage from './todays-page.ts';
 import { readReleases, readVisit, type Action, type Step } from './transcript.ts';
-import { columnsOf } from '#client/class/dashboard/recap/timeline.ts';
+import { columnsOf } from '#client/class/recap/model/timeline.ts';
 
 /** Files of grades, whose rows are compared student by student. marks.test.ts checks their order. */
 const GRADES = /grade|moodle|canvas|^course/i;

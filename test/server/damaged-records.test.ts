@@ -11,7 +11,7 @@ import { databaseFileIn, openDataFolder } from '#server/store/open-data-folder.t
 import { openPostgres } from '#server/store/open-postgres.ts';
 import { repairFile } from '#server/store/sqlite-repair.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
-import { gradeFile } from '#client/class/dashboard/gradebook/grade-files.ts';
+import { gradeFile } from '#client/class/marks/exports/grade-files.ts';
 import { isInstalled } from '../../tools/programs.ts';
 import { eventually } from '../support/eventually.ts';
 import { PATIENCE_MS } from '../support/patience.ts';

@@ -1,6 +1,6 @@
 /** Saves and loads a class on a real server, with the page's own code. */
 import { onTestFinished } from 'vitest';
-import { inLocalTime, shiftDatesTo } from '#client/class/meetings/dates.ts';
+import { inLocalTime, shiftDatesTo } from '#client/class/base/dates.ts';
 import { fetchMaterial, fillClass } from '#client/class/material/transfer.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { readClassFile, writeClassFile } from '#shared/class/material/class-file.ts';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { sumsOfCell } from '#client/class/results/cell-sums.ts';
+import { sumsOfCell } from '#client/class/evidence/cell-sums.ts';
 import { cellOf, columnTraits, type Gradebook } from '#shared/class/marks/gradebook.ts';
 import { MARK_KINDS } from '#shared/class/model/marks.ts';
 

@@ -28,6 +28,6 @@ test.runIf(process.platform !== 'darwin').each([
 
 test('missingFor lists the external programs that the selected tests need but that are not installed', () => {
   vi.stubEnv('PATH', temporaryFolder());
-  expect(missingFor(['test/client/class/dashboard/grade-files.test.ts'])).toEqual(['LibreOffice']);
+  expect(missingFor(['test/client/class/marks/grade-files.test.ts'])).toEqual(['LibreOffice']);
   expect(missingFor(['test/shared/class/marks.test.ts'])).toEqual([]);
 });

@@ -11,14 +11,13 @@ export const LAYERS = {
   'shared/protocols': '*',
   'shared/protocols/paxos':
     'play < judge programs puzzles table < replay < account < cunning questions < lessons < class room < march',
-  client: 'platform < ui < replay < game < learning < class < protocols < pages',
+  client: 'platform < accounts < ui < replay < game < learning < class < protocols < pages',
   'client/platform': 'browser < i18n net',
   'client/ui': 'styles words < parts < board diagram',
   'client/replay': 'judge < library < viewer < debrief',
   'client/game': 'model < seat < red-army < room < dawn < match',
   'client/learning': 'progress questions < lessons < practice puzzles < course workshop',
-  'client/class':
-    'model < lessons meetings rooms < homework material projector < results < student < steps < dashboard',
+  'client/class': 'base < people < evidence < meetings < homework < marks < recap material < whole',
   'client/protocols': '*',
 };
 

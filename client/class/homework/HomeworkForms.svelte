@@ -4,9 +4,9 @@
   import { conceptsTaught } from '#shared/class/questions/ticket-contents.ts';
   import { positionIn } from '#shared/class/state/meeting-list.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
-  import type { DashboardProps } from '../model/class-model.svelte.ts';
-  import { classProtocols } from '../model/class-protocols.ts';
-  import AssignDialog from './AssignDialog.svelte';
+  import type { DashboardProps } from '../base/class-model.svelte.ts';
+  import { classProtocols } from '../base/class-protocols.ts';
+  import AssignDialog from './assign/AssignDialog.svelte';
 
   /** Opens the form for new homework or for a draft. It outlives the line that opened it, which a colleague may remove. */
   interface Props extends DashboardProps {

@@ -11,11 +11,11 @@
   import { listed } from '../../ui/words/text.ts';
   import { homeworkAfter, sectionsToMeet, usualDeadline } from '../meetings/term.ts';
   import { watchMeeting } from '../meetings/watch-meeting.svelte.ts';
-  import type { DashboardProps } from '../model/class-model.svelte.ts';
-  import { classProtocols } from '../model/class-protocols.ts';
+  import type { DashboardProps } from '../base/class-model.svelte.ts';
+  import { classProtocols } from '../base/class-protocols.ts';
   import HomeworkForms from './HomeworkForms.svelte';
   import HomeworkProgress from './HomeworkProgress.svelte';
-  import LaptopNote from './LaptopNote.svelte';
+  import LaptopNote from './assign/LaptopNote.svelte';
   import { isOnlyPlay } from '#shared/class/model/step-traits.ts';
 
   /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */

@@ -4,11 +4,11 @@
   import type { AssignmentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '#messages';
-  import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../base/fetched.svelte.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
   import { homeworkProgressOf } from '../meetings/term.ts';
-  import type { DashboardProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../base/class-model.svelte.ts';
 
   let { model, view, assigned }: DashboardProps & { assigned: readonly AssignmentView[] } = $props();
 

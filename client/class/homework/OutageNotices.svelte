@@ -4,7 +4,7 @@
   import { m } from '#messages';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
-  import type { DashboardProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../base/class-model.svelte.ts';
 
   /** Tells the instructor of deadlines that an outage has postponed, and of those that an earlier release let pass in one. */
   let { model, view }: DashboardProps = $props();

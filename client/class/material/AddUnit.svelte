@@ -4,8 +4,8 @@
   import { m } from '#messages';
   import { newId } from '../../platform/net/new-id.ts';
   import { currentKey } from '../meetings/meeting-list.ts';
-  import type { ClassModel, DashboardProps } from '../model/class-model.svelte.ts';
-  import { classProtocols } from '../model/class-protocols.ts';
+  import type { ClassModel, DashboardProps } from '../base/class-model.svelte.ts';
+  import { classProtocols } from '../base/class-protocols.ts';
   import { unitFromWeek, hasUnit, unitStartWeek, unitMaterial } from './unit.ts';
 
   /** Adds the prepared unit's meetings and draft homework from a chosen week on. */

@@ -3,7 +3,7 @@
   import { sizeFault } from '#shared/files/text-file.ts';
   import { m } from '#messages';
   import { agendaFaultWords } from '../../ui/words/agenda-faults.ts';
-  import { classProtocols } from '../model/class-protocols.ts';
+  import { classProtocols } from '../base/class-protocols.ts';
   import NewClassDialog from './NewClassDialog.svelte';
 
   /** Checks the whole of a chosen file, and then offers to open a class with it. */

@@ -2,7 +2,7 @@
   import { m } from '#messages';
   import { playableProtocols } from '../../protocol.ts';
   import Later from '../../ui/parts/Later.svelte';
-  import FileButton from './FileButton.svelte';
+  import FileButton from '../base/parts/FileButton.svelte';
 
   const protocols = playableProtocols();
   let file = $state.raw<File>();

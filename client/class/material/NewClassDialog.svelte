@@ -8,18 +8,18 @@
   import { localTime } from '../../platform/browser/local-time.ts';
   import { goToDashboard } from '../../platform/browser/navigation.ts';
   import { m } from '#messages';
-  import { recallClassNote } from '../../platform/net/class-notes.ts';
-  import { ownClasses } from '../../platform/net/instructor-credentials.ts';
+  import { recallClassNote } from '../../accounts/class-notes.ts';
+  import { ownClasses } from '../../accounts/instructor-credentials.ts';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import TextField from '../../ui/parts/TextField.svelte';
   import { dayWords, deadlineWords, fullDayWords } from '../../ui/words/dates.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { plannedDay } from '../meetings/term.ts';
-  import { classLinksIn, type ClassLink } from './class-links.ts';
-  import { dayOf, firstDay, firstMeeting, isDay, noonOn, shiftDatesTo, suggestedDay } from '../meetings/dates.ts';
+  import { classLinksIn, type ClassLink } from '../base/class-links.ts';
+  import { dayOf, firstDay, firstMeeting, isDay, noonOn, shiftDatesTo, suggestedDay } from '../base/dates.ts';
   import { openClassWith } from './new-class.ts';
-  import SignInToTeach from './SignInToTeach.svelte';
+  import SignInToTeach from '../people/access/SignInToTeach.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
 
   interface Props {

@@ -4,15 +4,15 @@
   import { FILE_LIMITS, sizeFault } from '#shared/files/text-file.ts';
   import { saveText } from '../../platform/browser/save-file.ts';
   import { m } from '#messages';
-  import { downloadPictures } from '../model/download-pictures.ts';
+  import { downloadPictures } from '../base/download-pictures.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
-  import type { DashboardProps } from '../model/class-model.svelte.ts';
-  import { inLocalTime } from '../meetings/dates.ts';
+  import type { DashboardProps } from '../base/class-model.svelte.ts';
+  import { inLocalTime } from '../base/dates.ts';
   import LoadClassButton from './LoadClassButton.svelte';
   import NewClassDialog from './NewClassDialog.svelte';
   import { fetchMaterial } from './transfer.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
-  import { expiryWords } from '../model/expiry-words.ts';
+  import { expiryWords } from '../base/expiry-words.ts';
 
   let { model, view }: DashboardProps = $props();
 

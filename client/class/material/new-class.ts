@@ -1,8 +1,8 @@
 import type { Material } from '#shared/class/model/material.ts';
 import type { Pictures } from '#shared/class/agenda-file.ts';
 import { askToPersist } from '../../platform/browser/storage.ts';
-import { noteClassStarted, accountProofFields } from '../../platform/net/campus-account.ts';
-import { rememberOwnClass } from '../../platform/net/instructor-credentials.ts';
+import { noteClassStarted, accountProofFields } from '../../accounts/campus-account.ts';
+import { rememberOwnClass } from '../../accounts/instructor-credentials.ts';
 import { askOnce } from '../../platform/net/ask-once.ts';
 import { newToken } from '../../platform/net/new-token.ts';
 import { openSocket } from '../../platform/net/open-socket.ts';

@@ -11,7 +11,7 @@ import { allConcepts, type Concept } from '#shared/learning/questions/concepts.t
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
 import { nearestAgenda } from '../meetings/meeting-list.ts';
-import type { ClassPageProtocols } from '../model/class-protocols.ts';
+import type { ClassPageProtocols } from '../base/class-protocols.ts';
 
 function focused(plan: readonly MeetingStep[], puzzle: string, concepts: readonly Concept[]): readonly MeetingStep[] {
   return plan.map((step) => {

@@ -7,7 +7,7 @@ import type { Outline } from '#shared/engine/game/outline.ts';
 import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
-import type { Lecture } from '../model/protocol-parts.ts';
+import type { Lecture } from '../base/protocol-parts.ts';
 
 const USUAL_MINUTES = 50;
 

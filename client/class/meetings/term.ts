@@ -6,9 +6,9 @@ import type { Section, Sitting } from '#shared/class/model/sections.ts';
 import { positionIn } from '#shared/class/state/meeting-list.ts';
 import { currentTraits } from '#shared/class/model/step-traits.ts';
 import type { AssignmentView, DashboardView, HomeworkDraftView, SittingView } from '#shared/wire/class-view.ts';
-import { meetingTimeOf, deadlineInAWeek } from './dates.ts';
+import { meetingTimeOf, deadlineInAWeek } from '../base/dates.ts';
 import { isUnstarted } from './meeting-list.ts';
-import { hasHeldMeeting, meetingDue, ownSections } from './sections.ts';
+import { hasHeldMeeting, meetingDue, ownSections } from '../people/sections/sections.ts';
 
 /** The groups that meet. Null stands for the whole class. */
 export function meetingSections(view: DashboardView): readonly (Section | null)[] {

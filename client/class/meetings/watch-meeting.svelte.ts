@@ -5,9 +5,9 @@ import { protocolIn, protocolIdOf } from '#shared/engine/game/protocol-id.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
-import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
-import type { ClassModel } from '../model/class-model.svelte.ts';
-import { classProtocols } from '../model/class-protocols.ts';
+import { LiveQuery } from '../base/fetched.svelte.ts';
+import type { ClassModel } from '../base/class-model.svelte.ts';
+import { classProtocols } from '../base/class-protocols.ts';
 
 interface Options {
   /** The meeting as the caller already has it. */

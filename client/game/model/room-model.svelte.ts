@@ -14,7 +14,7 @@ import type { Answer, PendingEnding, LogFrame, VerdictFrame } from '#shared/wire
 import { library } from '../../replay/library/library.ts';
 import { RoomGameSaver, type RoomProtocols } from '../../replay/library/room-games.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
-import { forgetVisit, noteVisit } from '../../platform/net/recent-visits.ts';
+import { forgetVisit, noteVisit } from '../../accounts/recent-visits.ts';
 import type { Connection, ConnectionStatus } from '../../platform/net/connection.svelte.ts';
 import { Rejoin } from '../../platform/net/rejoin.ts';
 import { Outbox } from '../../platform/net/outbox.svelte.ts';

@@ -3,9 +3,9 @@
   import { HAS_SERVER, withBase } from '../../platform/browser/base.ts';
   import { m } from '#messages';
   import { isSoloCode } from '../../platform/net/solo-room-code.ts';
-  import { ownClasses } from '../../platform/net/instructor-credentials.ts';
-  import { lookUpCode } from '../../platform/net/join-requests.ts';
-  import { visitPath, forgetVisit, recentVisits, type RecentVisit } from '../../platform/net/recent-visits.ts';
+  import { ownClasses } from '../../accounts/instructor-credentials.ts';
+  import { lookUpCode } from '../../accounts/join-requests.ts';
+  import { visitPath, forgetVisit, recentVisits, type RecentVisit } from '../../accounts/recent-visits.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { backLinkWords } from '../../ui/words/back-link.ts';
 

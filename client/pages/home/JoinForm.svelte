@@ -5,13 +5,13 @@
   import type { ClassCard } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import { rememberName } from '../../platform/net/credentials.ts';
-  import { secretIn } from '../../platform/net/link-secrets.ts';
+  import { secretIn } from '../../accounts/link-secrets.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { Reply } from '../../platform/net/response.ts';
-  import { enterByName, lookUpCode } from '../../platform/net/join-requests.ts';
+  import { enterByName, lookUpCode } from '../../accounts/join-requests.ts';
   import { JoinQuestions, type JoinAnswer } from '../../game/room/joining/join-questions.svelte.ts';
   import { handOver } from '../../game/room/joining/handed-over.ts';
-  import { classCredentials } from '../../platform/net/student-credentials.ts';
+  import { classCredentials } from '../../accounts/student-credentials.ts';
   import { JoinBackoff } from '../../platform/net/join-backoff.svelte.ts';
   import Later from '../../ui/parts/Later.svelte';
   import JoinRetryNotice from '../../ui/parts/JoinRetryNotice.svelte';
@@ -113,7 +113,7 @@
     {const view = $derived({ code: card.code, homework })}
     <div class="full-row">
       <Later
-        part={() => import('../../class/student/HomeworkList.svelte')}
+        part={() => import('../../class/homework/student/HomeworkList.svelte')}
         onshown={() => form?.scrollIntoView({ block: 'nearest' })}
       >
         {#snippet children(HomeworkList)}<HomeworkList {view} {name} />{/snippet}

@@ -2,8 +2,8 @@
 import { clear, createStore } from 'idb-keyval';
 import { forget, keysUnder, tabStorage } from '../../platform/browser/storage.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
-import { ownClasses } from '../../platform/net/instructor-credentials.ts';
-import { tellOtherTabs } from '../../platform/net/other-tabs.ts';
+import { ownClasses } from '../../accounts/instructor-credentials.ts';
+import { tellOtherTabs } from '../../accounts/other-tabs.ts';
 import { library } from './library.ts';
 
 /** A name that ends in / or : stands for all keys under it. Other apps may share the storage, so it is never cleared whole. */

@@ -1,7 +1,7 @@
 import type { Credential } from '../../platform/net/credentials.ts';
 import { notedDetour } from '../../platform/net/detour-note.ts';
-import { recallOwnClass } from '../../platform/net/instructor-credentials.ts';
-import { recentVisits, type RecentVisit } from '../../platform/net/recent-visits.ts';
+import { recallOwnClass } from '../../accounts/instructor-credentials.ts';
+import { recentVisits, type RecentVisit } from '../../accounts/recent-visits.ts';
 import type { SessionSummary } from './stored-session.ts';
 
 /** The teaching team's credential for a game's class. Null in a tab that has come from a student's page. */

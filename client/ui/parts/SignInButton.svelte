@@ -1,9 +1,9 @@
 <script lang="ts">
   import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
   import { m } from '#messages';
-  import { campusSignOutUrl, requireFreshSignIn } from '../../platform/net/campus-account.ts';
+  import { campusSignOutUrl, requireFreshSignIn } from '../../accounts/campus-account.ts';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
-  import type { SignInPurpose } from '../../platform/net/sign-in.ts';
+  import type { SignInPurpose } from '../../accounts/sign-in.ts';
   import { refusalWords } from '../words/refusals.ts';
 
   /** Begins campus sign-in if the server has it. After somebody has left, it also offers the provider's sign-out. */
@@ -27,7 +27,7 @@
     isBusy = true;
     refusal = null;
     if (another) requireFreshSignIn();
-    const { beginSignIn } = await import('../../platform/net/sign-in.ts');
+    const { beginSignIn } = await import('../../accounts/sign-in.ts');
     refusal = await beginSignIn(purpose, to);
     isBusy = false;
   }

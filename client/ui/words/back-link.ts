@@ -1,7 +1,7 @@
 import { m } from '#messages';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { formatCode } from '../../platform/net/credentials.ts';
-import type { RecentVisit } from '../../platform/net/recent-visits.ts';
+import type { RecentVisit } from '../../accounts/recent-visits.ts';
 
 /** The text of a link back to a room or a class. A solo room's code means nothing to its player. */
 export function backLinkWords({ kind, code }: Pick<RecentVisit, 'kind' | 'code'>): string {

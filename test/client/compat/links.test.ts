@@ -8,7 +8,7 @@ import { openLinkedGame, openLinkedSelection } from '#client/pages/board/open-li
 import { m } from '#messages';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { terms } from '#client/platform/i18n/terms.svelte.ts';
-import { isTiedHere, recallAccount } from '#client/platform/net/campus-account.ts';
+import { isTiedHere, recallAccount } from '#client/accounts/campus-account.ts';
 import { isPlayableProtocol } from '#client/protocol.ts';
 import type { Links } from '../../compat/transcript.ts';
 import { cleanup, fireEvent, OFFERED_PROTOCOLS, render, screen } from '../support/render.ts';

@@ -18,7 +18,7 @@ import { PuzzleSearch } from '#client/learning/puzzles/search.svelte.ts';
 import kit from '#client/protocols/paxos/puzzles/kit.ts';
 import { analyse } from '#shared/learning/puzzles/search.ts';
 import InClass from '#client/pages/InClass.svelte';
-import { classCredentials, signOut } from '#client/platform/net/student-credentials.ts';
+import { classCredentials, signOut } from '#client/accounts/student-credentials.ts';
 import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
 import { declineDeletion, leaveSideLines } from '../support/signing-out.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';

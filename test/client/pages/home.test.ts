@@ -1,7 +1,7 @@
 /** A balancer finds the server of a page by the address of its socket. */
 import { Manager } from 'socket.io-client';
 import { expect, test, vi } from 'vitest';
-import { lookUpCode } from '#client/platform/net/join-requests.ts';
+import { lookUpCode } from '#client/accounts/join-requests.ts';
 import { openSocket } from '#client/platform/net/open-socket.ts';
 import * as socket from '#client/platform/net/socket-interface.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';

@@ -7,7 +7,7 @@ import { FakeLine, settled } from '../support/fake-socket.ts';
 import { takeEntry } from '#client/game/room/joining/handed-over.ts';
 import JoinForm from '#client/pages/home/JoinForm.svelte';
 import { forgetRoomCredential, recallName, roomCredentials } from '#client/platform/net/credentials.ts';
-import { classCredentials } from '#client/platform/net/student-credentials.ts';
+import { classCredentials } from '#client/accounts/student-credentials.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';
 
 const lines = fakeLines();

@@ -6,7 +6,7 @@ import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { RoomView, SeatView } from '#shared/wire/room-view.ts';
-import type { ClassModel } from '#client/class/model/class-model.svelte.ts';
+import type { ClassModel } from '#client/class/base/class-model.svelte.ts';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
 import { RoomModel } from '#client/game/model/room-model.svelte.ts';
 import { FakeLine, settled } from './fake-socket.ts';

@@ -1,7 +1,7 @@
 /** A class as its instructor sees it, and a model of it that notes what it is asked. */
 import { agenda } from './agenda.ts';
 import { vi } from 'vitest';
-import type { ClassModel } from '#client/class/model/class-model.svelte.ts';
+import type { ClassModel } from '#client/class/base/class-model.svelte.ts';
 import type { ClassCommand } from '#shared/class/model/class.ts';
 import type { SeatPlace, Student } from '#shared/class/model/people.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';

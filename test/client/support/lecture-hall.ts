@@ -1,10 +1,10 @@
 /** The pages' real models and the server's real sessions, joined by poor lines, in simulated time. It needs fake timers. */
 import { expect, vi } from 'vitest';
 import { InProcessServer } from '../../../tools/bench/support/in-process-server.ts';
-import { ClassModel } from '#client/class/model/class-model.svelte.ts';
+import { ClassModel } from '#client/class/base/class-model.svelte.ts';
 import { RoomModel } from '#client/game/model/room-model.svelte.ts';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
-import { withPatches } from '#client/platform/net/patched-socket.ts';
+import { withPatches } from '#client/class/base/patched-socket.ts';
 import { playedIn } from '#shared/class/protocol.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { ClassPresence } from '#shared/host/class/class-presence.ts';

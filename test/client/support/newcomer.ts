@@ -8,7 +8,7 @@ import '#client/platform/i18n/preloaded.ts';
 import { terms } from '#client/platform/i18n/terms.svelte.ts';
 import { progress } from '#client/learning/progress/progress.svelte.ts';
 import { roomCredentials } from '#client/platform/net/credentials.ts';
-import { classCredentials } from '#client/platform/net/student-credentials.ts';
+import { classCredentials } from '#client/accounts/student-credentials.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import './render.ts';
 

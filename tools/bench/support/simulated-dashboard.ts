@@ -7,7 +7,7 @@ import { LastViews } from '#shared/wire/view-patches.ts';
 import type { Answer, LogFrame } from '#shared/wire/wire.ts';
 import type { Line } from './in-process-server.ts';
 
-/** As in client/class/steps/discuss/watch-votes.svelte.ts. */
+/** As in client/class/meetings/steps/discuss/watch-votes.svelte.ts. */
 const NOTES_MS = { busy: 2000, quiet: 10_000 };
 
 export class SimulatedDashboard {
@@ -70,7 +70,7 @@ export class SimulatedDashboard {
       if (this.#isDue('notes', [number, stage, voted, quiet], now, NOTES_MS.busy)) await this.ask('discussion', {});
     }
     const isTicket = agenda.steps[agenda.at]?.kind === 'ticket';
-    // The pause is that of client/class/results/ticket-results.svelte.ts.
+    // The pause is that of client/class/meetings/steps/ticket/ticket-results.svelte.ts.
     if (
       isTicket &&
       this.#isDue('ticket', [marking.changes, students.length], now, Math.max(1000, 15 * students.length))

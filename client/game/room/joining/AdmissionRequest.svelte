@@ -4,9 +4,9 @@
   import { refused } from '#shared/wire/refusal.ts';
   import { CLAIM_EXPIRY_MS } from '#shared/wire/wire.ts';
   import { m } from '#messages';
-  import { claimMembership, enterByName } from '#client/platform/net/join-requests.ts';
+  import { claimMembership, enterByName } from '#client/accounts/join-requests.ts';
   import type { Failure } from '#client/platform/net/retry-when-busy.ts';
-  import { credentialsNamed } from '#client/platform/net/student-credentials.ts';
+  import { credentialsNamed } from '#client/accounts/student-credentials.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import type { JoinQuestions, JoinAnswer } from './join-questions.svelte.ts';
   import JoinQuestion from './JoinQuestion.svelte';

@@ -10,7 +10,7 @@
   import { recallName, formatCode, type NamedCredential } from '#client/platform/net/credentials.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import type { Reply } from '#client/platform/net/response.ts';
-  import { enterByName, JOIN_METHODS, lookUpCode } from '#client/platform/net/join-requests.ts';
+  import { enterByName, JOIN_METHODS, lookUpCode } from '#client/accounts/join-requests.ts';
   import { JoinBackoff } from '#client/platform/net/join-backoff.svelte.ts';
   import JoinRetryNotice from '#client/ui/parts/JoinRetryNotice.svelte';
   import Page from '#client/ui/parts/Page.svelte';

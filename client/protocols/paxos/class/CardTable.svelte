@@ -1,7 +1,7 @@
 <script lang="ts">
   import { acceptorsOf } from '#shared/engine/game/seats.ts';
   import type { Round, Table } from '#shared/protocols/paxos/table/table.ts';
-  import type { CardTableProps } from '#client/class/model/protocol-parts.ts';
+  import type { CardTableProps } from '#client/class/base/protocol-parts.ts';
   import RoundTable from '../boards/RoundTable.svelte';
 
   let { table, armies, room }: CardTableProps = $props();

@@ -5,7 +5,7 @@ import { seatLabel } from '#client/ui/words/seats.ts';
 import { ballotLabel, letterWords, pairLabel } from '../words/letters.ts';
 import { isProposer } from '#shared/engine/game/seats.ts';
 import type { Letter } from '#shared/protocols/paxos/letters.ts';
-import type { ClassWords } from '#client/class/model/protocol-parts.ts';
+import type { ClassWords } from '#client/class/base/protocol-parts.ts';
 
 const classWords: ClassWords = {
   task: m.wall_task,

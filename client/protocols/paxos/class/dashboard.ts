@@ -1,6 +1,6 @@
 import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { RuleId } from '#shared/protocols/paxos/rules.ts';
-import type { DashboardPart } from '#client/class/model/protocol-parts.ts';
+import type { DashboardPart } from '#client/class/base/protocol-parts.ts';
 import { m } from '#messages';
 import { formatGameTime } from '#client/ui/words/events.ts';
 import { seatLabel } from '#client/ui/words/seats.ts';

@@ -1,6 +1,6 @@
 import type { MeetingStep } from '#shared/class/model/agenda.ts';
 import { quorumOf } from '#shared/engine/game/seats.ts';
-import type { Lecture, MeetingTheme } from '#client/class/model/protocol-parts.ts';
+import type { Lecture, MeetingTheme } from '#client/class/base/protocol-parts.ts';
 import { m } from '#messages';
 import {
   beginsAtLongLetter,

@@ -2,7 +2,7 @@
 import type { MeetingStep } from '#shared/class/model/agenda.ts';
 import type { OwnQuestion } from '#shared/class/model/questions.ts';
 import type { Concept } from '#shared/protocols/paxos/questions/concepts.ts';
-import type { TeachingNotes, MeetingTheme } from '#client/class/model/protocol-parts.ts';
+import type { TeachingNotes, MeetingTheme } from '#client/class/base/protocol-parts.ts';
 import { m } from '#messages';
 import { MULTI_PAXOS_NIGHT } from '../march/cast.ts';
 

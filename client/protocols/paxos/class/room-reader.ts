@@ -21,7 +21,7 @@ import {
   type GameSnapshot,
   type ProposerDuel,
   type GameStatus,
-} from '#client/class/model/protocol-parts.ts';
+} from '#client/class/base/protocol-parts.ts';
 import type { JudgedEvent } from '#shared/protocols/paxos/judged-event.ts';
 import { decisionOfMove } from '#shared/class/marks/open-mistake.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';

@@ -9,7 +9,7 @@ import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import { isAcceptor, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
 import { isBattle } from '#shared/engine/game/mode.ts';
 import type { SeatViews } from './seat-views.ts';
-import type { SeatTask } from '#client/class/model/protocol-parts.ts';
+import type { SeatTask } from '#client/class/base/protocol-parts.ts';
 
 /**
  * letter: answer a letter. first: ask for promises. again: retry with a higher ballot number. accept: write the time.

@@ -4,7 +4,7 @@ import type { Pair } from '#shared/protocols/paxos/letters.ts';
 import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
 import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import { valueSent } from '#shared/protocols/paxos/proposer-state.ts';
-import type { SeatSummary } from '#client/class/model/protocol-parts.ts';
+import type { SeatSummary } from '#client/class/base/protocol-parts.ts';
 import { m } from '#messages';
 import { chosenLookOf } from '../boards/standing.ts';
 import { pairSign } from '../words/letters.ts';

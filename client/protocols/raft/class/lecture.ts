@@ -1,5 +1,5 @@
 /** The slides, teaching notes and projector texts of a meeting on Raft. The slides tell one game. */
-import type { Lecture } from '#client/class/model/protocol-parts.ts';
+import type { Lecture } from '#client/class/base/protocol-parts.ts';
 import { m } from '#messages';
 
 const ELECTION = ['tA', 'vAB1'];

@@ -1,6 +1,6 @@
 import type { PlayerCommand } from '#shared/protocols/two-phase-commit/events.ts';
 import { OFFICER } from '#shared/protocols/two-phase-commit/outline.ts';
-import type { ClassWords } from '#client/class/model/protocol-parts.ts';
+import type { ClassWords } from '#client/class/base/protocol-parts.ts';
 import { m } from '#messages';
 import { cast } from '../cast.ts';
 import { kindWords, stateWords } from '../words.ts';

@@ -1,5 +1,5 @@
 import type { Seat } from '#shared/engine/game/seats.ts';
-import type { DashboardPart } from '#client/class/model/protocol-parts.ts';
+import type { DashboardPart } from '#client/class/base/protocol-parts.ts';
 import { m } from '#messages';
 import { listed } from '#client/ui/words/text.ts';
 import { newTwoPhaseReader, type TwoPhaseReading, type PendingAction } from './room-reader.ts';

@@ -1,4 +1,4 @@
-import type { Lecture } from '#client/class/model/protocol-parts.ts';
+import type { Lecture } from '#client/class/base/protocol-parts.ts';
 import { m } from '#messages';
 
 const TO_ALL = ['d1', 'd2', 'd3'];

@@ -12,7 +12,7 @@ import { OFFICER, outline } from '#shared/protocols/two-phase-commit/outline.ts'
 import { seatsInDoubt, outcomeOf, type Outcome, type Referee } from '#shared/protocols/two-phase-commit/referee.ts';
 import { teaching } from '#shared/protocols/two-phase-commit/teaching.ts';
 import { newView, viewEvent, type PlayerView } from '#shared/protocols/two-phase-commit/view.ts';
-import type { GameReader, GameStatus, SeatTask } from '#client/class/model/protocol-parts.ts';
+import type { GameReader, GameStatus, SeatTask } from '#client/class/base/protocol-parts.ts';
 import { m } from '#messages';
 import { stateWords } from '../words.ts';
 import { decisionOfMove } from '#shared/class/marks/open-mistake.ts';

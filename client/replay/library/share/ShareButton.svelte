@@ -2,8 +2,8 @@
   import { m } from '#messages';
   import { isSoloCode } from '#client/platform/net/solo-room-code.ts';
   import { recallRoomCredential, type Credential } from '#client/platform/net/credentials.ts';
-  import { recallOwnClass } from '#client/platform/net/instructor-credentials.ts';
-  import { classCredentials } from '#client/platform/net/student-credentials.ts';
+  import { recallOwnClass } from '#client/accounts/instructor-credentials.ts';
+  import { classCredentials } from '#client/accounts/student-credentials.ts';
   import { useShownGame } from '../on-screen.ts';
   import { sessionOf } from '../session-summary.ts';
   import type { SessionSummary } from '../stored-session.ts';

@@ -2,11 +2,11 @@ import { cleanup, fireEvent, render, screen, waitFor } from '../../support/rende
 import * as v from 'valibot';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import HomeworkOffer from '#client/class/homework/HomeworkOffer.svelte';
-import { deadlineInAWeek } from '#client/class/meetings/dates.ts';
+import { deadlineInAWeek } from '#client/class/base/dates.ts';
 import AddUnit from '#client/class/material/AddUnit.svelte';
 import LoadClass from '#client/class/material/LoadClass.svelte';
-import { noteClass } from '#client/platform/net/class-notes.ts';
-import { rememberOwnClass } from '#client/platform/net/instructor-credentials.ts';
+import { noteClass } from '#client/accounts/class-notes.ts';
+import { rememberOwnClass } from '#client/accounts/instructor-credentials.ts';
 import { MULTI_PAXOS_NIGHT } from '#client/protocols/paxos/march/cast.ts';
 import { materialSchema } from '#shared/class/material/schema.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';

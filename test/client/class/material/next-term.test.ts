@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { classLinksIn } from '#client/class/material/class-links.ts';
+import { classLinksIn } from '#client/class/base/class-links.ts';
 import {
   firstDay,
   heldMeetingTime,
@@ -8,7 +8,7 @@ import {
   suggestedDay,
   meetingTimeOf,
   rescheduleFrom,
-} from '#client/class/meetings/dates.ts';
+} from '#client/class/base/dates.ts';
 import { localTime } from '#client/platform/browser/local-time.ts';
 
 afterEach(() => vi.unstubAllEnvs());

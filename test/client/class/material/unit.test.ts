@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, OFFERED_PROTOCOLS, paxos, render, screen } from '../../support/render.ts';
 import * as v from 'valibot';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import StepFields from '#client/class/dashboard/agenda/StepFields.svelte';
+import StepFields from '#client/class/meetings/agenda/StepFields.svelte';
 import { unitMaterial } from '#client/class/material/unit.ts';
 import { lectureFor, nearestAgenda } from '#client/class/meetings/meeting-list.ts';
-import { stepNotesOf } from '#client/class/steps/table.ts';
+import { stepNotesOf } from '#client/class/meetings/steps/table.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { materialSchema } from '#shared/class/material/schema.ts';
 import { minutesOf } from '#shared/class/model/agenda.ts';

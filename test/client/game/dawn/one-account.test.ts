@@ -1,7 +1,7 @@
 /** Every page that tells how a game ended agrees with the others, and with the judge. */
 import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
-import { instructorReviewOf } from '#client/class/rooms/review.ts';
+import { instructorReviewOf } from '#client/class/meetings/rooms/review.ts';
 import GameEnding from '#client/game/dawn/GameEnding.svelte';
 import VerdictPanel from '#client/replay/viewer/VerdictPanel.svelte';
 import { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';

@@ -3,11 +3,11 @@ import { refused } from '#shared/wire/refusal.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { studentView } from '../../support/classes.ts';
 import { roomView } from '../../support/rooms.ts';
-import { enterByName as enter, lookUpCode } from '#client/platform/net/join-requests.ts';
+import { enterByName as enter, lookUpCode } from '#client/accounts/join-requests.ts';
 import { JoinBackoff } from '#client/platform/net/join-backoff.svelte.ts';
 import { connectTo } from '#client/platform/net/kept-connections.ts';
 import { roomCredentials } from '#client/platform/net/credentials.ts';
-import { classCredentials } from '#client/platform/net/student-credentials.ts';
+import { classCredentials } from '#client/accounts/student-credentials.ts';
 import { fakeLines } from '../../support/stand-ins.ts';
 
 const lines = fakeLines();

@@ -2,10 +2,10 @@
 import { cleanup, render } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import * as assets from '#client/platform/browser/assets.ts';
-import OwnResults from '#client/class/results/OwnResults.svelte';
+import OwnResults from '#client/class/marks/results/OwnResults.svelte';
 import Markdown from '#client/ui/parts/markdown/Markdown.svelte';
 import QuestionCard from '#client/learning/questions/QuestionCard.svelte';
-import SlidesEditor from '#client/class/steps/SlidesEditor.svelte';
+import SlidesEditor from '#client/class/meetings/steps/SlidesEditor.svelte';
 import { keyOwnQuestion } from '#shared/class/model/questions.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { eventually } from '../../../support/eventually.ts';

@@ -8,7 +8,7 @@ import { ownLessons } from '#client/learning/lessons/own-lessons.svelte.ts';
 import { LearnerProgress, progress } from '#client/learning/progress/progress.svelte.ts';
 import ProgressFile from '#client/learning/progress/ProgressFile.svelte';
 import { NO_PROGRESS } from '#client/learning/progress/stored-progress.ts';
-import { recallOwnClass, rememberOwnClass } from '#client/platform/net/instructor-credentials.ts';
+import { recallOwnClass, rememberOwnClass } from '#client/accounts/instructor-credentials.ts';
 import { outboxStorage } from '#client/platform/net/outbox-storage.ts';
 import PageNotices from '#client/PageNotices.svelte';
 

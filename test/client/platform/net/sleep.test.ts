@@ -1,7 +1,7 @@
 /** While a device sleeps, `performance.now()` and the timers stand still, and the connection may survive. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { ClassModel } from '#client/class/model/class-model.svelte.ts';
-import { stepTimeLeft } from '#client/class/model/step-times.ts';
+import { ClassModel } from '#client/class/base/class-model.svelte.ts';
+import { stepTimeLeft } from '#client/class/meetings/step-times.ts';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
 import { RoomModel } from '#client/game/model/room-model.svelte.ts';
 import NextNight from '#client/game/room/campaign/NextNight.svelte';

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen, within } from '../../support/render
 import { randomBytes } from 'node:crypto';
 import { flushSync } from 'svelte';
 import { afterEach, expect, test } from 'vitest';
-import WallReplay from '#client/class/projector/WallReplay.svelte';
+import WallReplay from '#client/class/meetings/projector/WallReplay.svelte';
 import { DebriefFollower, firstDebriefCursor } from '#client/platform/net/debrief-follow.svelte.ts';
 import FollowReplay from '#client/replay/debrief/FollowReplay.svelte';
 import LeadReplay from '#client/replay/debrief/LeadReplay.svelte';

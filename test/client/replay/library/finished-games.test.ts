@@ -2,9 +2,9 @@
 import { isMistake } from '#shared/engine/game/verdict.ts';
 import { cleanup, OFFERED_PROTOCOLS, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { instructorReviewOf } from '#client/class/rooms/review.ts';
-import RoomsBoard from '#client/class/rooms/RoomsBoard.svelte';
-import { updateSummary, newSummaryFold } from '#client/class/rooms/room-summary.ts';
+import { instructorReviewOf } from '#client/class/meetings/rooms/review.ts';
+import RoomsBoard from '#client/class/meetings/rooms/RoomsBoard.svelte';
+import { updateSummary, newSummaryFold } from '#client/class/meetings/rooms/room-summary.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { hasMistakes } from '#client/replay/library/games.ts';
 import { library } from '#client/replay/library/library.ts';

@@ -2,8 +2,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { rememberBalancerKey } from '#client/platform/net/balancer-key.ts';
 import { recallRoomCredential, rememberRoomCredential, roomCredentials } from '#client/platform/net/credentials.ts';
-import { followOtherTabs } from '#client/platform/net/other-tabs.ts';
-import { classCredentials, rememberAttempt, signOut } from '#client/platform/net/student-credentials.ts';
+import { followOtherTabs } from '#client/accounts/other-tabs.ts';
+import { classCredentials, rememberAttempt, signOut } from '#client/accounts/student-credentials.ts';
 import { deleteLeftoverData, findLeftoverData } from '#client/replay/library/left-behind.ts';
 import { library } from '#client/replay/library/library.ts';
 

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { classCredentials } from '#client/platform/net/student-credentials.ts';
-import { rememberOwnClass } from '#client/platform/net/instructor-credentials.ts';
+import { classCredentials } from '#client/accounts/student-credentials.ts';
+import { rememberOwnClass } from '#client/accounts/instructor-credentials.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { library } from '#client/replay/library/library.ts';
 import { nameFor, sessionOf } from '#client/replay/library/session-summary.ts';

@@ -4,7 +4,7 @@ import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
-import AgendaEditor from '#client/class/dashboard/agenda/AgendaEditor.svelte';
+import AgendaEditor from '#client/class/meetings/agenda/AgendaEditor.svelte';
 import JoinForm from '#client/pages/home/JoinForm.svelte';
 import { EditedLesson } from '#client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
 import PlainField from '#client/learning/lessons/form/PlainField.svelte';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
+import { parseRoster } from '#client/class/people/roster/roster.ts';
 import { LONGEST_EMAIL, LONGEST_ID } from '#shared/class/students/roster.ts';
 import { LONGEST_NAME, MAX_NAMES } from '#shared/engine/room/names.ts';
 import { newToken } from '#server/system/random-ids.ts';

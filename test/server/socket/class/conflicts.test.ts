@@ -1,6 +1,6 @@
 /** The teaching team's side of two devices under one name: flagged cells, taking work away from a name, and a locked class. */
 import { describe, expect, test, vi } from 'vitest';
-import { gradeFile } from '#client/class/dashboard/gradebook/grade-files.ts';
+import { gradeFile } from '#client/class/marks/exports/grade-files.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { deviceClass, NOTE, RIGHT, WRONG } from '../../../support/device-class.ts';
 import { teamClass } from '../../../support/team-class.ts';

@@ -1,7 +1,7 @@
 /** A class marches, with simulated students over the wire. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
-import { actsCsv } from '#client/class/dashboard/games/exports.ts';
+import { actsCsv } from '#client/class/meetings/games/exports.ts';
 import { activityIn } from '#shared/class/marks/activity-by-person.ts';
 import { evidenceInMeeting } from '#shared/class/marks/game-evidence.ts';
 import { marksOf } from '#shared/class/marks/marks.ts';

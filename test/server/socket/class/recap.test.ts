@@ -1,6 +1,6 @@
 /** The replay of a whole sitting, as the server gives it. */
 import { describe, expect, test, vi } from 'vitest';
-import { targetOfMark, targetOfMoment } from '#client/class/dashboard/recap/target.ts';
+import { targetOfMark, targetOfMoment } from '#client/class/recap/model/target.ts';
 import { actRows } from '#shared/class/marks/acts-spreadsheet.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { isMistake } from '#shared/engine/game/verdict.ts';

@@ -1,9 +1,9 @@
 /** Whatever happens to a class, no mark is lost, doubled or given to someone else, and every export agrees with the gradebook. */
 import Papa from 'papaparse';
 import { expect, test, vi } from 'vitest';
-import { columnTitle, gradeFile, gradeItemTitle } from '#client/class/dashboard/gradebook/grade-files.ts';
-import { readMarks } from '#client/class/dashboard/uploaded-marks/marks-sheet.ts';
-import { matchMarks } from '#client/class/dashboard/uploaded-marks/match-marks.ts';
+import { columnTitle, gradeFile, gradeItemTitle } from '#client/class/marks/exports/grade-files.ts';
+import { readMarks } from '#client/class/marks/uploads/marks-sheet.ts';
+import { matchMarks } from '#client/class/marks/uploads/match-marks.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
 import { averageOf, cellOf, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';

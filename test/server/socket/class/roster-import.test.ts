@@ -1,7 +1,7 @@
 /** From a roster's file to the class: the preview tells the whole effect, whatever the order of the rows. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { groupingOf } from '#client/class/dashboard/roster/roster-groups.ts';
-import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
+import { groupingOf } from '#client/class/people/roster/roster-groups.ts';
+import { parseRoster } from '#client/class/people/roster/roster.ts';
 import { fingerprint } from '#shared/class/students/roster.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { seedsFrom } from '../../../support/seeds.ts';

@@ -1,8 +1,8 @@
 /** Sections: where they come from, meetings that are held once for each, and their own deadlines. */
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { gradeFile } from '#client/class/dashboard/gradebook/grade-files.ts';
-import { meetingDue } from '#client/class/meetings/sections.ts';
-import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
+import { gradeFile } from '#client/class/marks/exports/grade-files.ts';
+import { meetingDue } from '#client/class/people/sections/sections.ts';
+import { parseRoster } from '#client/class/people/roster/roster.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { LiveInstructor, LiveStudent } from '../../../support/live-class.ts';
 import { accepted, DAY, entry, TermClass } from '../../../support/term-class.ts';

@@ -1,8 +1,8 @@
 /** Homework for some of the students: who sees it, who can begin it, and what it means for everybody else's marks. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { fetchDetailColumns } from '#client/class/dashboard/gradebook/column-details.ts';
-import { gradeFile } from '#client/class/dashboard/gradebook/grade-files.ts';
+import { fetchDetailColumns } from '#client/class/marks/exports/column-details.ts';
+import { gradeFile } from '#client/class/marks/exports/grade-files.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { averageOf } from '#shared/class/marks/gradebook.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';

@@ -1,8 +1,8 @@
 /** Meetings' dates, the homework that follows a meeting, and the Meetings tab's summary of both. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { sittingAttendance, sparesAbsentees, understandingAt } from '#client/class/dashboard/term/results.ts';
+import { sittingAttendance, sparesAbsentees, understandingAt } from '#client/class/marks/results/results.ts';
 import { homeworkProgressOf } from '#client/class/meetings/term.ts';
-import { deadlineInAWeek } from '#client/class/meetings/dates.ts';
+import { deadlineInAWeek } from '#client/class/base/dates.ts';
 import { endCommand, homeworkAfter, sittingStatusOf, usualDeadline } from '#client/class/meetings/term.ts';
 import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
 import { isFallingBehind } from '#shared/class/marks/gradebook.ts';

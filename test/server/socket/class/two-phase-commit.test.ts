@@ -1,7 +1,7 @@
 /** One class holds a meeting on two-phase commit and then one on Paxos, with simulated students over the wire. */
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
-import { actsCsv } from '#client/class/dashboard/games/exports.ts';
+import { actsCsv } from '#client/class/meetings/games/exports.ts';
 import { questionSet } from '#shared/class/state/assignments.ts';
 import { AGENDAS } from '#shared/class/model/agenda.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';

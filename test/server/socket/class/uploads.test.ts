@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { gradeFile } from '#client/class/dashboard/gradebook/grade-files.ts';
-import { readMarks } from '#client/class/dashboard/uploaded-marks/marks-sheet.ts';
-import { matchMarks } from '#client/class/dashboard/uploaded-marks/match-marks.ts';
-import { previewUpload } from '#client/class/dashboard/uploaded-marks/upload-preview.ts';
+import { gradeFile } from '#client/class/marks/exports/grade-files.ts';
+import { readMarks } from '#client/class/marks/uploads/marks-sheet.ts';
+import { matchMarks } from '#client/class/marks/uploads/match-marks.ts';
+import { previewUpload } from '#client/class/marks/uploads/upload-preview.ts';
 import { averageOf, cellOf } from '#shared/class/marks/gradebook.ts';
 import { clashesBetween } from '#shared/class/students/adjustments.ts';
 import { rosterStream } from '#shared/host/base/stream-names.ts';

@@ -1,5 +1,5 @@
 import { runOf } from '#shared/protocols/paxos/march/referee.ts';
-import type { DashboardPart } from '#client/class/model/protocol-parts.ts';
+import type { DashboardPart } from '#client/class/base/protocol-parts.ts';
 import { m } from '#messages';
 import { formatGameTime } from '#client/ui/words/events.ts';
 import { listed } from '#client/ui/words/text.ts';

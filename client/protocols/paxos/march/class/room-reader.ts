@@ -19,7 +19,7 @@ import { redactMarchEvent, runOf, fortStatuses, type MarchReferee } from '#share
 import { isTooLate, newView, viewEvent, type MarchView } from '#shared/protocols/paxos/march/view.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
-import type { GameReader, GameStatus, SeatTask } from '#client/class/model/protocol-parts.ts';
+import type { GameReader, GameStatus, SeatTask } from '#client/class/base/protocol-parts.ts';
 import { fortName } from '../../words/forts.ts';
 import { attackersIn } from '../tiles.ts';
 import { outline as paxosOutline } from '#shared/protocols/paxos/outline.ts';

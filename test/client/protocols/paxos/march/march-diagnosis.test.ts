@@ -1,6 +1,6 @@
 /** A night has one diagnosis, made from its forts', and every page tells that one. */
 import { describe, expect, test } from 'vitest';
-import { instructorReviewOf } from '#client/class/rooms/review.ts';
+import { instructorReviewOf } from '#client/class/meetings/rooms/review.ts';
 import { replayPartOf } from '#client/replay/viewer/replay-part.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { writeRecord } from '#shared/engine/game/record.ts';

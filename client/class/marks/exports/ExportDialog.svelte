@@ -1,0 +1,259 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { countedColumns, isFlagged, type Gradebook, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/model/marks.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
+  import type { ClassModel } from '../../base/class-model.svelte.ts';
+  import { m } from '#messages';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import { withIdentifier } from '#client/ui/words/identities.ts';
+  import { markKindWords } from '#client/ui/words/marks.ts';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
+  import { fetchDetailColumns } from './column-details.ts';
+  import { canvasTitle, columnTitle, gradeFile, type GradeFileOptions, type Omission } from './grade-files.ts';
+  import { columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
+  import SectionFilter from '../../people/sections/SectionFilter.svelte';
+  import RecordNotices from '../../people/records/RecordNotices.svelte';
+  import { sectionFileSuffix } from '../../people/sections/sections.ts';
+  import { isMeetingRunning } from '../../meetings/running-meeting.ts';
+  import RunningNotice from '../RunningNotice.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
+
+  interface Props {
+    model: ClassModel;
+    view: DashboardView;
+    book: Gradebook;
+    /** The id of the column to start with, if it was opened from one. */
+    only: string | undefined;
+    section: string | null;
+    /** Fetches the gradebook again. Resolves to null if that fails. */
+    refresh: () => Promise<Gradebook | null>;
+    onclose: () => void;
+  }
+  let { model, view, book: shown, only, section = $bindable(), refresh, onclose }: Props = $props();
+
+  const protocols = offeredProtocols();
+
+  const FORMATS = [
+    ['spreadsheet', m.book_spreadsheet],
+    ['moodle', () => 'Moodle'],
+    ['canvas', () => 'Canvas'],
+  ] as const;
+  const OMISSIONS = {
+    unlisted: m.book_omit_unlisted,
+    missing: m.book_omit_missing,
+    shared: m.book_omit_shared,
+    unsafe: m.book_omit_unsafe,
+    blanked: m.book_omit_blanked,
+    namesake: m.book_omit_namesake,
+  } as const satisfies Record<Omission['why'], unknown>;
+
+  let format = $state<GradeFileOptions['format']>('spreadsheet');
+  /** Which mark to export. Changing it here doesn't change the mark that counts for the class, which students see. */
+  let gradeBy = $state(untrack(() => shown.gradeBy));
+  /** Null until the instructor has chosen. */
+  let picked = $state.raw(untrack(() => (only === undefined ? null : [only])));
+  let isDetailed = $state(untrack(() => only !== undefined));
+  let withAverage = $state(false);
+  let hasPlainNames = $state(false);
+  let hasEarlierTitle = $state(false);
+  let isBusy = $state(false);
+  let isSaved = $state(false);
+  let hasEnded = $state(false);
+  let error = $state.raw<(() => string) | null>(null);
+
+  onMount(() => void refresh());
+
+  const book = $derived({ ...shown, gradeBy });
+  const isSheet = $derived(format === 'spreadsheet');
+  const chosen = $derived.by(() => {
+    const counted = countedColumns(book, book.gradeBy);
+    return book.columns.filter(({ id }, i) => picked?.includes(id) ?? (isSheet || counted.includes(i)));
+  });
+  const ids = $derived(chosen.map(({ id }) => id));
+  const single = $derived(chosen.length === 1 ? chosen[0] : undefined);
+  const earlierTitle = $derived(single && earlierTitleOf(single));
+  const options = $derived({
+    format,
+    code: view.code,
+    columns: ids,
+    withAverage,
+    section,
+    namesMark: !hasPlainNames,
+    title: hasEarlierTitle ? earlierTitle : undefined,
+  });
+  const namedMark = $derived(hasPlainNames ? null : book.gradeBy);
+  /** The preview needs no columns, because they don't affect which students are in the file. */
+  const preview = $derived(gradeFile(book, { format, code: view.code, columns: [], section }));
+  const hasBonus = $derived(
+    chosen.some((one) => book.rows.some(({ marks }) => (marks[book.columns.indexOf(one)]?.[gradeBy] ?? 0) > 100)),
+  );
+  const unsettled = $derived(
+    book.rows
+      .filter((row) => row.conflicts !== undefined && (section === null || row.section === section))
+      .flatMap((row) =>
+        chosen
+          .filter((column) => isFlagged(book, row, book.columns.indexOf(column)))
+          .map((column) => m.assign_about({ what: row.name ?? m.room_nameless(), title: columnWords(column) })),
+      ),
+  );
+  const hasRoster = $derived(book.rows.some(({ key }) => key !== undefined));
+  const canSave = $derived((chosen.length > 0 || (withAverage && !isSheet)) && preview.students > 0 && !isBusy);
+
+  /** The name that this column had when earlier releases exported it alone, if that was different. */
+  function earlierTitleOf(column: GradebookColumn): string | undefined {
+    if (column.kind === 'homework') return columnDetail(column);
+    return column.kind === 'meeting' && column.meeting === 1 ? `Three Armies ${view.code}` : undefined;
+  }
+
+  function fileStem(column: GradebookColumn | undefined): string {
+    const what = isSheet ? 'grades' : format;
+    if (column === undefined) return `three-armies-${view.code}-term-${what}`;
+    if (column.kind === 'homework') return `assignment-${column.assignment}-${what}`;
+    return `three-armies-${view.code}${column.id === 'meeting_1' ? '' : `-${column.id.replaceAll('_', '-')}`}-${what}`;
+  }
+
+  const fileName = (stem: string, mark: MarkKind | null): string =>
+    `${stem}${sectionFileSuffix(section)}${mark === null ? '' : `-${mark}`}.csv`;
+
+  /** Refreshes the gradebook after the meeting ends, because that may add its column or make the column count. */
+  async function showEnded(): Promise<void> {
+    isBusy = true;
+    isSaved = false;
+    await refresh();
+    isBusy = false;
+    hasEnded = true;
+  }
+
+  async function download(): Promise<void> {
+    if (!canSave) return;
+    isBusy = true;
+    isSaved = false;
+    error = null;
+    const column = isSheet && !isDetailed ? undefined : single;
+    const asked = options;
+    const mark = gradeBy;
+    const name = fileName(fileStem(column), namedMark);
+    const details =
+      isSheet && column && column.kind !== 'upload'
+        ? await fetchDetailColumns(protocols, model.request, view, column)
+        : undefined;
+    const current = await refresh();
+    isBusy = false;
+    if (details?.ok === false) error = () => refusalWords(details);
+    else if (current === null) error = m.book_export_failed;
+    else {
+      saveFile(name, gradeFile({ ...current, gradeBy: mark }, { ...asked, details }).text, FILE_TYPES.csv);
+      isSaved = true;
+    }
+  }
+</script>
+
+<Dialog title={m.grades_save()} {onclose}>
+  {#if isMeetingRunning(view)}<RunningNotice {model} {view} onended={() => void showEnded()} />{/if}
+  <RecordNotices {model} {view} onlyOffers />
+  <p class="no-gap bold" role="status">{hasEnded ? m.book_ended() : ''}</p>
+  <Choice
+    legend={m.book_format()}
+    options={FORMATS.map(([one, label]) => [one, label()])}
+    value={format}
+    onchange={(one: GradeFileOptions['format']) => {
+      format = one;
+      isSaved = false;
+    }}
+  />
+  {#if !isSheet && !hasRoster}
+    <p role="alert">{m.book_needs_roster()}</p>
+  {:else if preview.students === 0 && preview.omissions.every(({ why }) => why === 'missing' || why === 'unlisted')}
+    <p role="alert">{m.grades_moodle_needs()}</p>
+  {:else}
+    <Choice
+      legend={m.book_export_mark()}
+      options={MARK_KINDS.map((mark) => [mark, markKindWords(mark)])}
+      value={gradeBy}
+      onchange={(mark: MarkKind) => {
+        gradeBy = mark;
+        isSaved = false;
+      }}
+    />
+    <SectionFilter {view} bind:section />
+    <fieldset>
+      <legend class="legend">{m.book_columns()}</legend>
+      <div class="tick-columns">
+        {#each book.columns as column (column.id)}
+          <TickBox
+            label={columnWords(column)}
+            checked={ids.includes(column.id)}
+            onchange={(on) => (picked = on ? [...ids, column.id] : ids.filter((id) => id !== column.id))}
+          />
+        {/each}
+      </div>
+      {#if book.columns.length > 2}
+        <button class="button" onclick={() => (picked = ids.length > 0 ? [] : book.columns.map(({ id }) => id))}>
+          {ids.length > 0 ? m.book_select_none() : m.book_select_all()}
+        </button>
+      {/if}
+    </fieldset>
+    {#if !isSheet}
+      <TickBox label={m.book_with_average()} bind:checked={withAverage} />
+    {/if}
+    {#if single && isSheet && single.kind !== 'upload'}
+      <TickBox label={m.book_detailed()} bind:checked={isDetailed} />
+    {/if}
+    <details>
+      <summary class="small">{m.book_naming()}</summary>
+      {#if single && !isSheet && earlierTitle !== undefined}
+        <TickBox
+          class="breaks"
+          label={m.book_earlier_title({ earlier: earlierTitle, title: columnTitle(view.code, single, namedMark) })}
+          bind:checked={hasEarlierTitle}
+        />
+      {/if}
+      <TickBox label={m.book_plain_names()} bind:checked={hasPlainNames} />
+    </details>
+    {#if !isSheet && chosen[0] !== undefined && options.title === undefined}
+      {const title = $derived(columnTitle(view.code, chosen[0], namedMark))}
+      <p class="small muted breaks">
+        {m.book_column_names({ title: format === 'canvas' ? canvasTitle(title) : title })}
+      </p>
+    {/if}
+    {#each format === 'canvas' ? chosen : [] as column (column.id)}
+      {const title = $derived(options.title ?? columnTitle(view.code, column, namedMark))}
+      {#if canvasTitle(title) !== title}
+        <p class="small breaks">{m.book_canvas_renamed({ name: columnWords(column), title: canvasTitle(title) })}</p>
+      {/if}
+    {/each}
+    {#if format === 'moodle' && hasBonus}<p class="small">{m.book_moodle_bonus()}</p>{/if}
+    {#each Object.entries(OMISSIONS) as [why, words] (why)}
+      {const names = $derived(
+        preview.omissions.flatMap(({ row, why: its }) =>
+          its === why ? [withIdentifier(row.name ?? m.room_nameless(), row)] : [],
+        ),
+      )}
+      {#if names.length > 0}<p class="small fault-text breaks">{words({ names: names.join(m.list_comma()) })}</p>{/if}
+    {/each}
+    {#if unsettled.length > 0}
+      <p class="small fault-text breaks">{m.book_unsettled({ cells: unsettled.join(m.list_comma()) })}</p>
+    {/if}
+    {#if !isSheet}<p class="small">{format === 'moodle' ? m.book_moodle_blanks() : m.book_canvas_blanks()}</p>{/if}
+    <Fault of={error} />
+    <p class="line-2">
+      <button class="button primary" aria-disabled={!canSave} onclick={() => void download()}>
+        <Icon name="save" />{m.book_download()}
+      </button>
+      <span class="small" role="status">
+        {isBusy ? m.keep_coming() : isSaved ? m.book_saved({ count: preview.students }) : ''}
+      </span>
+    </p>
+    {#if preview.mapBy !== undefined}
+      <p class="small muted">{m.grades_moodle_how({ column: preview.mapBy })}</p>
+    {:else if format === 'canvas' && book.rows.every(({ canvasId }) => canvasId === undefined)}
+      <p class="small muted">{m.grades_canvas_how()}</p>
+    {/if}
+  {/if}
+</Dialog>

@@ -1,0 +1,34 @@
+<script lang="ts">
+  import { classNeeds } from '#shared/class/marks/class-needs.ts';
+  import type { Scope } from '#shared/class/model/evidence.ts';
+  import type { DashboardProps } from '../../base/class-model.svelte.ts';
+  import { m } from '#messages';
+  import AssignPractice from './AssignPractice.svelte';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import NeedList from './NeedList.svelte';
+  import { watchStandings } from './standings.svelte.ts';
+
+  let { model, view, scope }: DashboardProps & { scope: Scope } = $props();
+
+  const protocols = offeredProtocols();
+  const uid = $props.id();
+
+  const fetched = watchStandings(() => ({ model, view, scope }));
+  const needs = $derived(fetched.answer && classNeeds(protocols, fetched.answer.standings));
+  const title = $derived('meeting' in scope ? m.term_meeting(scope) : m.term_homework({ number: scope.assignment }));
+</script>
+
+<section class="card stack-2 pad-4" aria-labelledby={uid}>
+  <h2 class="heading-4" id={uid}>{m.diagnosis_heading({ title })}</h2>
+  <Fault of={fetched.refusal} />
+  {#if needs === null}
+    {#if fetched.refusal === null}<p class="muted">{m.keep_coming()}</p>{/if}
+  {:else if needs.length === 0}
+    <p class="muted">{m.quiz_revisit_nothing()}</p>
+  {:else}
+    <NeedList {needs} />
+    {#if view.sittings !== undefined}<p class="small muted">{m.diagnosis_sections()}</p>{/if}
+    <AssignPractice {model} {view} {scope} />
+  {/if}
+</section>

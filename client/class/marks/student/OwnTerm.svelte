@@ -1,0 +1,65 @@
+<script lang="ts">
+  import { averageOf } from '#shared/class/marks/gradebook.ts';
+  import type { StudentView } from '#shared/wire/class-view.ts';
+  import { HAS_SIGN_IN } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import SignInButton from '#client/ui/parts/SignInButton.svelte';
+  import { markKindWords } from '#client/ui/words/marks.ts';
+  import type { ClassModel } from '../../base/class-model.svelte.ts';
+  import PartialMarks from '../../people/student/PartialMarks.svelte';
+  import OwnTermEntry from './OwnTermEntry.svelte';
+  import { LiveQuery } from '../../base/fetched.svelte.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
+
+  let { model, view }: { model: Pick<ClassModel, 'request'>; view: StudentView } = $props();
+
+  const fetched = new LiveQuery(
+    () => model.request('ownTerm', {}),
+    // Serialized, because the view updates much more often than the marks do.
+    () => JSON.stringify([view.marks, view.homework, view.corrections, view.termStamp, view.proven]),
+    { staleIn: ({ gradebook }) => gradebook.staleIn },
+  );
+  const reply = $derived(fetched.refusal ?? fetched.answer);
+</script>
+
+{#if reply === null}
+  <p class="quiet" role="status">{m.keep_coming()}</p>
+{:else if !reply.ok && reply.code === 'link-required' && HAS_SIGN_IN}
+  <div class="stack-3">
+    <p role="alert">{m.sign_in_needed()}</p>
+    <SignInButton purpose={{ kind: 'study', code: view.code }} primary />
+  </div>
+{:else if !reply.ok}
+  <Fault of={reply} />
+  {#if reply.code !== 'link-required'}
+    <p><button class="button" onclick={() => void fetched.refresh()}>{m.room_again()}</button></p>
+  {/if}
+{:else}
+  {const book = $derived(reply.gradebook)}
+  {const [row] = $derived(book.rows)}
+  {const isPartial = $derived(book.partial ?? view.provisional)}
+  {#if isPartial}<PartialMarks {view} />{/if}
+  {#if row === undefined || book.columns.length === 0}
+    {#if !isPartial}<p class="quiet">{m.own_term_empty()}</p>{/if}
+  {:else}
+    {const average = $derived(averageOf(book, row, book.gradeBy))}
+    {#if !isPartial}
+      <div>
+        <p>
+          <b>{m.term_average()}</b>
+          {#if average === null}
+            {m.own_term_no_average()}
+          {:else}
+            <span class="heading-6">{average}</span><span class="small quiet">/ 100</span>
+          {/if}
+        </p>
+        <p class="muted small">{m.own_term_words({ mark: markKindWords(book.gradeBy) })}</p>
+      </div>
+    {/if}
+    <ul class="stack-1 one-column">
+      {#each book.columns as column, index (column.id)}
+        <OwnTermEntry {model} {view} {book} {row} {column} {index} />
+      {/each}
+    </ul>
+  {/if}
+{/if}

@@ -1,0 +1,30 @@
+/** Opens a new class, and stores its instructor token in this browser. */
+import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
+import type { ClassSettings } from '#shared/class/parts/rooms.ts';
+import { askToPersist } from '#client/platform/browser/storage.ts';
+import { askOnce } from '#client/platform/net/ask-once.ts';
+import { accountProofFields, noteClassStarted } from '#client/accounts/campus-account.ts';
+import { rememberOwnClass } from '#client/accounts/instructor-credentials.ts';
+import { newToken } from '#client/platform/net/new-token.ts';
+import type { Reply } from '#client/platform/net/response.ts';
+
+/** The token of a request without a successful response. A retry reuses it and gets the same class. */
+let unanswered: string | null = null;
+
+export async function openClass(
+  password: string,
+  plan: readonly MeetingStep[] = BATTLE_AGENDAS[50],
+  more: { readonly settings?: ClassSettings; readonly rehearsal?: true } = {},
+): Promise<Reply<'openClass'>> {
+  const token = (unanswered ??= newToken());
+  const secrets = password === '' ? {} : { password };
+  const reply = await askOnce((connection) =>
+    connection.request('openClass', { token, plan: [...plan], ...more, ...secrets, ...accountProofFields() }),
+  );
+  if (!reply.ok) return reply;
+  unanswered = null;
+  askToPersist();
+  rememberOwnClass(reply);
+  noteClassStarted(reply);
+  return reply;
+}

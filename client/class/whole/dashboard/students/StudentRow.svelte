@@ -1,0 +1,84 @@
+<script lang="ts">
+  import type { ClassPageProtocol } from '#client/class/base/class-protocols.ts';
+  import { m } from '#messages';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { formatGameTime } from '#client/ui/words/events.ts';
+  import { studentActivityWords, missedWords } from '#client/class/meetings/rooms/people-words.ts';
+  import { presenceWords, seatPlaceWords } from '#client/class/meetings/rooms/seat-options.ts';
+  import { FILTERS, type StudentEntry } from './student-list.ts';
+  import { ruleWords } from '#client/ui/words/by-id.ts';
+
+  /** `since`: seconds since this view of the class arrived. */
+  let {
+    protocol,
+    row,
+    since,
+    onopen,
+  }: { protocol: ClassPageProtocol; row: StudentEntry; since: number; onopen: () => void } = $props();
+
+  const { present, stored } = $derived(row);
+  const trouble = $derived(present?.trouble ?? null);
+  const flagged = $derived(FILTERS.help(row));
+  const isAway = $derived(present !== undefined && present.is !== 'here');
+  const details = $derived(
+    [
+      stored?.section,
+      present?.place && seatPlaceWords(protocol.cast, present.place),
+      present && presenceWords(present, since),
+      present && studentActivityWords(protocol, present),
+      trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
+      present?.struggle && missedWords(present.struggle),
+      stored?.unlisted !== undefined && m.dashboard_unlisted(),
+      present &&
+        stored?.devices?.some(({ trust, pseudonyms }) => trust === 'unknown' && pseudonyms.includes(present.student)) &&
+        m.devices_unknown(),
+      stored?.asksDeletion && m.students_requests(),
+    ].filter(Boolean),
+  );
+</script>
+
+<button class={['bare-button row-2', { flagged }]} id="student-{row.id}" aria-haspopup="dialog" onclick={onopen}>
+  {#if present?.seat}
+    <span class="row-2" aria-hidden="true"><Badge seat={present.seat} /></span>
+  {/if}
+  <span class={['words breaks', { muted: present === undefined || isAway }]}>
+    <bdi class="bold" translate="no">{row.name}</bdi>
+    <span class="small muted">{details.join(' · ')}</span>
+    {#each present?.broken.slice(-1) ?? [] as rule (rule)}
+      <span class="small muted">
+        {ruleWords(rule, 'done')}
+      </span>
+    {/each}
+  </span>
+  {#if flagged}
+    <Icon name="bell" /><span class="hidden">{m.students_show_help()}</span>
+  {:else if isAway}
+    <Icon name="away" />
+  {/if}
+</button>
+
+<style>
+  button {
+    width: 100%;
+    min-height: var(--touch);
+    padding: 0.15rem var(--s-2);
+    border-radius: var(--r-control);
+    text-align: start;
+  }
+  button:hover {
+    background: var(--sunk);
+  }
+  button :global(.badge) {
+    width: 1.5rem;
+    height: 1.5rem;
+  }
+  .flagged {
+    background: var(--away-soft);
+  }
+  .words {
+    display: grid;
+    flex: 1;
+    line-height: 1.25;
+  }
+</style>

@@ -1,0 +1,112 @@
+import type { RecordId } from '#shared/class/model/people.ts';
+import type { RecordView } from '#shared/class/students/records.ts';
+import { seatsIn } from '#shared/class/state/seating.ts';
+import { hasSeats, type Outline } from '#shared/engine/game/outline.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
+import { grouped } from '#shared/class/collections.ts';
+import { plainKey } from '#shared/engine/room/names.ts';
+import { m } from '#messages';
+import { oncePerStudent, withIdentifier } from '#client/ui/words/identities.ts';
+import { needsHelp, type PersonInRoom } from '#client/class/meetings/rooms/people.ts';
+import { roomWords } from '#client/class/meetings/rooms/seat-options.ts';
+import { nameWords } from '#client/class/people/student-names.ts';
+import { byName } from '#client/class/base/by-name.ts';
+import { fitsSearch } from '#client/class/people/search.ts';
+import { isGuest } from '#shared/class/state/sittings.ts';
+
+export interface StudentEntry {
+  /** A student's pseudonym, or the record of someone who is absent. */
+  readonly id: string;
+  readonly record: RecordId;
+  /** With an identifier, if someone else has the same name. */
+  readonly name: string;
+  /** Missing for someone who hasn't come to this meeting. */
+  readonly present?: Omit<StudentOfClass, keyof PersonInRoom> & PersonInRoom;
+  /** The student has another row, for the device that they are using. */
+  readonly isSpare?: boolean;
+  /** Missing until the records have arrived. */
+  readonly stored?: RecordView | undefined;
+}
+
+interface Group {
+  readonly heading: string;
+  readonly rows: readonly StudentEntry[];
+  readonly room?: { readonly code: string; readonly free: readonly Seat[] };
+}
+
+export const FILTERS = {
+  all: () => true,
+  help: ({ present }) => present !== undefined && needsHelp(present),
+  away: ({ present, isSpare }) => !isSpare && present?.is !== 'here',
+  review: ({ stored }) => stored?.asksDeletion === true || stored?.unlisted !== undefined,
+} satisfies Record<string, (row: StudentEntry) => boolean>;
+export type StudentFilter = keyof typeof FILTERS;
+
+/** A row for each student, and one more for any other device of theirs that has a seat. `people` are in the order of `students`. */
+export function studentListRows(
+  { students }: DashboardView,
+  people: readonly PersonInRoom[],
+  records: readonly RecordView[],
+): readonly StudentEntry[] {
+  const byId = new Map(records.map((one) => [one.record, one]));
+  const come = new Set(students.map(({ record }) => record));
+  const called = grouped(records, (one) => [plainKey(nameWords(one))]);
+  const rowOf = (id: string, { record, name }: Pick<RecordView, 'record' | 'name'>): StudentEntry => {
+    const stored = byId.get(record);
+    const hasNamesake = (called.get(plainKey(stored?.name ?? ''))?.length ?? 0) > 1;
+    return {
+      id,
+      record,
+      stored,
+      name: withIdentifier(
+        nameWords(name === null ? { name } : (stored ?? { name })),
+        hasNamesake ? stored : undefined,
+      ),
+    };
+  };
+  const inUse = new Set(oncePerStudent(students));
+  return [
+    ...students.flatMap((one, i) =>
+      inUse.has(one) || one.place !== null
+        ? {
+            ...rowOf(one.student, one),
+            ...(people[i] && { present: { ...one, ...people[i] } }),
+            ...(!inUse.has(one) && { isSpare: true }),
+          }
+        : [],
+    ),
+    ...records.filter(({ record }) => !come.has(record)).map((one) => rowOf(one.record, one)),
+  ].sort(byName);
+}
+
+export const countStudents = (rows: readonly StudentEntry[]): number => new Set(rows.map(({ record }) => record)).size;
+
+export function matchesSearch({ name, stored }: StudentEntry, search: string): boolean {
+  return stored === undefined ? plainKey(name).includes(plainKey(search)) : fitsSearch(stored, search);
+}
+
+/** Those who wait, then each room in the order of its seats, then those who are absent. */
+export function groupsOf(outline: Outline, view: DashboardView, rows: readonly StudentEntry[]): readonly Group[] {
+  const sitting = view.sittings?.at(-1) ?? { section: null };
+  const whyAway = (stored: StudentEntry['stored']) => (isGuest(sitting, stored?.section ?? null) ? 'other' : 'absent');
+  const at = grouped(rows, ({ present, stored }) => [
+    present === undefined ? whyAway(stored) : (present.place?.room ?? 'waiting'),
+  ]);
+  const taken = new Set(view.students.map(({ place }) => `${place?.room} ${place?.seat}`));
+  const rooms = view.rooms.map((code) => {
+    const seats = seatsIn(outline, view.settings.room, view.students, code);
+    const rank = ({ present }: StudentEntry): number =>
+      present?.seat ? 2 * seats.indexOf(present.seat) + Number(present.place?.role === 'partner') : 2 * seats.length;
+    const room = { code, free: seats.filter((seat) => !taken.has(`${code} ${seat}`)) };
+    return { heading: roomWords(view, code), room, rows: (at.get(code) ?? []).toSorted((a, b) => rank(a) - rank(b)) };
+  });
+  // Nobody is absent while the class is still arriving.
+  const hasBegun = view.agenda.elapsed !== null && view.agenda.at > 0;
+  return [
+    { heading: hasSeats(outline) ? m.dashboard_waiting_room() : m.students_joined(), rows: at.get('waiting') ?? [] },
+    ...rooms,
+    { heading: hasBegun ? m.students_absent() : m.students_expected(), rows: at.get('absent') ?? [] },
+    ...(at.has('other') ? [{ heading: m.section_others(), rows: at.get('other') ?? [] }] : []),
+  ];
+}

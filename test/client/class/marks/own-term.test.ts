@@ -1,0 +1,151 @@
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import OwnTerm from '#client/class/marks/student/OwnTerm.svelte';
+import { keyOwnQuestion } from '#shared/class/model/questions.ts';
+import type { Gradebook } from '#shared/class/marks/gradebook.ts';
+import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
+import type { StudentView } from '#shared/wire/class-view.ts';
+import { studentDiscussion, studentView } from '../../support/classes.ts';
+import { inView } from '../../support/stand-ins.ts';
+import { answersSum } from '#shared/class/marks/mark-sums.ts';
+
+afterEach(() => {
+  cleanup();
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
+
+const task = { kind: 'puzzles', puzzles: [] } as const;
+const computed = { understanding: 40, participation: 100 };
+const gradebook: Gradebook = {
+  gradeBy: 'understanding',
+  staleIn: null,
+  columns: [
+    { kind: 'meeting', id: 'meeting_1', meeting: 1, began: null },
+    { kind: 'meeting', id: 'meeting_2', meeting: 2, began: null },
+    { kind: 'homework', id: 'homework_1', assignment: 1, title: 'Week 1', what: { task }, until: 0 },
+  ],
+  rows: [
+    {
+      record: 'r1',
+      name: 'Ann',
+      id: null,
+      email: null,
+      username: null,
+      aliases: [],
+      merged: [],
+      marks: [{ ...computed, understanding: 80 }, null, null],
+      adjusted: {
+        meeting_1: { adjustment: { understanding: 80, note: 'Your phone died' }, computed },
+        homework_1: { adjustment: { until: Date.UTC(2040, 5, 15) }, computed: null },
+      },
+      pending: ['homework_1'],
+    },
+  ],
+};
+
+async function show(rest: Partial<StudentView> = {}, book = gradebook) {
+  const request = vi.fn().mockResolvedValue({ ok: true, gradebook: book, evidence: [] });
+  const view = studentView({ homework: [{ assignment: 1, title: 'Week 1', until: null, task }], ...rest });
+  const { rerender } = render(OwnTerm, { model: { request }, view });
+  const entries = await screen.findAllByRole('listitem');
+  const [fold] = screen.getAllByRole<HTMLDetailsElement>('group');
+  fold.open = true;
+  await fireEvent(fold, new Event('toggle'));
+  return { request, entries, view, rerender };
+}
+
+test('a student sees overrides beside the computed mark, absences, their own deadline and the average', async () => {
+  const { request, entries } = await show();
+  expect(screen.getByText('Average').parentElement?.textContent).toMatch(/40\s*\/ 100/);
+  expect(entries.map((one) => one.textContent)).toEqual([
+    expect.stringMatching(/80.*changed it from 40 to 80.*Your phone died/s),
+    expect.stringMatching(/Absent.*counts as 0/s),
+    expect.stringMatching(/Your extended deadline: .*2040/),
+  ]);
+  expect(within(entries[2] ?? document.body).getByRole('link')).toHaveProperty('text', 'Open homework');
+  expect(request).toHaveBeenCalledWith('evidence', { scope: { meeting: 1 }, who: 'r1' });
+});
+
+test('a mark comes with its sum as soon as it is in view, and the work of those further down isn’t fetched', async () => {
+  inView(1);
+  const sums = [answersSum({ asked: 5, right: 2, wrong: 0 }, false)];
+  const request = vi.fn().mockResolvedValue({ ok: true, gradebook, evidence: [], sums });
+  render(OwnTerm, { model: { request }, view: studentView() });
+  await screen.findByText('2 ÷ 5 = 40%');
+  expect(request.mock.calls.map(([name]) => name)).toEqual(['ownTerm', 'evidence']);
+});
+
+test('explanations stay hidden while the class is being asked a question', async () => {
+  await show({ discussion: studentDiscussion(generateQuestion('progress', 'a seed')) });
+  expect(screen.getByText(/once the class has finished/)).toBeTruthy();
+  expect(screen.queryByText('There are no answers or moves to show.')).toBeNull();
+});
+
+test('a corrected answer key is announced to the student, and refreshes their marks and the answers on screen', async () => {
+  const { request, view, rerender } = await show();
+  expect(screen.queryByText(/corrected/)).toBeNull();
+  const question = {
+    ...keyOwnQuestion(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 1 }),
+    corrections: 1,
+  };
+  const source = { kind: 'question', answered: { question, option: 'b' }, own: 0 };
+  request.mockResolvedValue({
+    ok: true,
+    gradebook: {
+      ...gradebook,
+      rows: gradebook.rows.map((row) => ({
+        ...row,
+        adjusted: {},
+        marks: [{ ...computed, understanding: 57 }, null, null],
+      })),
+    },
+    evidence: [{ concept: null, outcome: 'right', graded: true, misconception: null, source }],
+  });
+  await rerender({ view: { ...view, corrections: { 1: 1 } } });
+  await screen.findByText('The answer key to this question has been corrected.');
+  expect(screen.getAllByRole('listitem')[0]?.textContent).toMatch(/57.*Your instructor corrected an answer key/s);
+});
+
+const withRow = (changes) => ({ ...gradebook, rows: [{ ...gradebook.rows[0], ...changes }] });
+
+test('a new stamp refreshes the marks and an open detail, which stays on screen meanwhile', async () => {
+  const { request, view, rerender } = await show();
+  const detail = await screen.findByText('There are no answers or moves to show.');
+  request.mockClear();
+  await rerender({ view: { ...view, waiting: 5 } });
+  expect(request).not.toHaveBeenCalled();
+
+  const adjusted = { meeting_1: { adjustment: { understanding: 93 }, computed } };
+  request.mockResolvedValue({ ok: true, gradebook: withRow({ adjusted }), evidence: [] });
+  await rerender({ view: { ...view, termStamp: 'new' } });
+  await screen.findByText('93');
+  expect(request.mock.calls.map(([name]) => name)).toEqual(['ownTerm', 'evidence']);
+  expect(detail.isConnected).toBe(true);
+});
+
+test('homework turns missing, and loses its button, when its deadline passes', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+  const { request, entries } = await show({}, { ...gradebook, staleIn: 3_600_000 });
+  request.mockResolvedValue({ ok: true, gradebook: withRow({ pending: [] }), evidence: [] });
+  await vi.advanceTimersByTimeAsync(3_600_000);
+  expect(entries[2].textContent).toMatch('Missing');
+  expect(screen.queryByRole('link')).toBeNull();
+});
+
+const EXTENDED = Date.UTC(2040, 5, 15);
+const LATER = Date.UTC(2041, 5, 15);
+
+test.each([
+  ['is due later for the class', { until: LATER, open: true }, LATER, /Deadline: .*2041/],
+  ['was closed by hand before a later deadline', { until: LATER }, EXTENDED, /Your extended deadline: .*2040/],
+  ['is open without a deadline', { until: null, open: true }, null, /^(?!.*deadline)/is],
+])('a student with an extension sees the deadline that applies if the homework %s', async (_, terms, until, words) => {
+  const columns = gradebook.columns.with(2, { ...gradebook.columns[2], ...terms });
+  const { entries } = await show(
+    { homework: [{ assignment: 1, title: null, until, task }] },
+    { ...gradebook, columns },
+  );
+  expect(entries[2].textContent).toMatch(words);
+});

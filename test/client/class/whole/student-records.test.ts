@@ -1,0 +1,255 @@
+import { cleanup, fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import * as files from '#client/platform/browser/save-file.ts';
+import DamagedRecords from '#client/class/people/records/DamagedRecords.svelte';
+import PersonalLinks from '#client/class/people/records/PersonalLinks.svelte';
+import RecordNotices from '#client/class/people/records/RecordNotices.svelte';
+import { likelyMatches } from '#client/class/people/search.ts';
+import { mergeSuggester } from '#client/class/people/records/suggested-merges.ts';
+import { roomWithNames, rosterNames, withRosterNames } from '#client/class/people/roster-names.ts';
+import StudentDialog from '#client/class/whole/dashboard/students/StudentDialog.svelte';
+import StudentsTab from '#client/class/whole/dashboard/students/StudentsTab.svelte';
+import type { RecordView } from '#shared/class/students/records.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import { listed } from '../../../support/listed.ts';
+import { deskView, fakeModel, student } from '../../support/dashboard.ts';
+
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+  vi.restoreAllMocks();
+});
+
+const record = (id: string, name: string, rest: Partial<RecordView> = {}): RecordView => ({
+  record: id,
+  name,
+  id: null,
+  email: null,
+  username: null,
+  aliases: [],
+  merged: [],
+  ...rest,
+});
+const ANN = record('r1', '=Ann Ray', { key: 'id:1', id: '1', email: 'ann@example.edu' });
+const ROBERT = record('r2', 'Robert Lee', { key: 'id:2', id: '2', aliases: [{ who: 'p4', name: 'Lee Robert' }] });
+const ROB = record('rs3', 'Rob', { unlisted: 's3', aliases: [{ who: 's3', name: 'Rob' }] });
+const ZOE = record('rs4', 'Zoe', { unlisted: 's4', asksDeletion: true });
+const ALL = [ANN, ROBERT, ROB, ZOE];
+
+function desk() {
+  const view = deskView({ students: [], rooms: [], roster: listed('=Ann Ray', 'Robert Lee'), lan: ['10.0.0.1'] });
+  const fake = fakeModel(view);
+  const links = [ANN, ROBERT].map((one) => ({ record: one.record, link: `secret-${one.record}` }));
+  fake.request.mockResolvedValue({ ok: true, records: ALL, links });
+  return { ...fake, view };
+}
+
+const press = async (name: RegExp | string) => fireEvent.click(await screen.findByRole('button', { name }));
+
+async function dialogOf({ record: id, name }: RecordView) {
+  const { model, request } = desk();
+  render(StudentDialog, { model, isReview: true, record: id, onclose: () => undefined });
+  await screen.findByRole('heading', { name: name ?? '' });
+  return request;
+}
+
+test.each([
+  ['Rob', ['Robert Lee']],
+  ['lee, r.', ['Robert Lee', 'Ann Lee']],
+  ['小伟', ['王伟']],
+  ['Zoe Muller', ['Zoë Müller']],
+  ['2024002', ['王伟']],
+  ['x@example.edu', []],
+])('the likely matches for the name %s are %j', (name, expected) => {
+  const others = ['Ann Lee', 'Robert Lee', '王伟', 'Zoë Müller'].map((one, i) =>
+    record(`r${i}`, one, { id: `202400${i}`, email: `u${i}@example.edu` }),
+  );
+  expect(likelyMatches(record('rs1', name), others).map((one) => one.name)).toEqual(expected);
+});
+
+test('a record is merged into the roster entry, the dialog follows it there, and the merge can be undone', async () => {
+  const request = await dialogOf(ROB);
+  expect(screen.getByRole('group', { name: 'Likely matches' }).textContent).toBe('Robert Lee · 2');
+  const { value } = screen.getByRole<HTMLOptionElement>('option', { name: 'Robert Lee · 2' });
+  await fireEvent.change(screen.getByRole('combobox'), { target: { value } });
+  const records = [ANN, { ...ROBERT, merged: [{ record: 'rs3', name: 'Rob' }] }];
+  request.mockResolvedValueOnce({ ok: true, records });
+  await press('Merge');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'merge', from: 'rs3', into: 'r2' } });
+  await screen.findByRole('heading', { name: 'Robert Lee' });
+  await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Merged\./));
+  await press('Undo merge');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'unmerge', record: 'rs3' } });
+  await screen.findByRole('heading', { name: 'Rob' });
+});
+
+test('another roster entry is not offered for merging, and a refusal is shown', async () => {
+  const request = await dialogOf(ROBERT);
+  expect(screen.queryByRole('option', { name: /Ann/ })).toBeNull();
+  request.mockResolvedValueOnce(refused('bad-token'));
+  await press('Delete student');
+  await press('Yes, delete Robert Lee permanently');
+  await screen.findByText(/Your access has expired/);
+});
+
+test('deleting needs a second press', async () => {
+  const request = await dialogOf(ZOE);
+  await press('Delete student');
+  expect(request).not.toHaveBeenCalledWith('records', { command: { type: 'delete', record: 'rs4' } });
+  request.mockResolvedValueOnce({ ok: true, records: [ANN] });
+  await press('Yes, delete Zoe permanently');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'delete', record: 'rs4' } });
+  await screen.findByText('The student and their data have been deleted.');
+});
+
+test('the students to review are those off the roster or asking for deletion, which can be declined', async () => {
+  const { model, view, request } = desk();
+  render(StudentsTab, { model, view, filter: 'review' });
+  const rows = await screen.findAllByRole('listitem');
+  expect(rows.map((row) => row.textContent.trim())).toEqual([
+    'Rob not on the roster',
+    'Zoe not on the roster · asked for deletion',
+  ]);
+  await press(/^Zoe/);
+  await press('Decline request');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'keep', record: 'rs4' } });
+});
+
+test('the list shows each student’s section, and the search finds a section', async () => {
+  const { model, view, request } = desk();
+  const records = [ANN, ROBERT].map((one, i) => ({ ...one, section: `Lab ${'AB'[i]}` }));
+  request.mockResolvedValue({ ok: true, records });
+  render(StudentsTab, { model, view, filter: 'all' });
+  const shown = async () => (await screen.findAllByRole('listitem')).map((row) => row.textContent.trim());
+  expect(await shown()).toEqual(['=Ann Ray Lab A', 'Robert Lee Lab B']);
+  await fireEvent.input(screen.getByRole('searchbox'), { target: { value: 'lab b' } });
+  expect(await shown()).toEqual(['Robert Lee Lab B']);
+});
+
+test('the notice of students off the roster can be ignored until there are more, but not a deletion request', async () => {
+  const onreview = vi.fn();
+  const counts = (requests: number, unlisted: number) => deskView({ records: { changes: 0, requests, unlisted } });
+  const { rerender } = render(RecordNotices, { model: desk().model, view: counts(0, 2), onreview });
+  const notice = screen.getByRole('status');
+  await press('Ignore');
+  expect(notice.textContent.trim()).toBe('');
+  await rerender({ view: counts(1, 3) });
+  expect(notice.textContent).toMatch(/1 student has asked you to delete.*3 students aren’t on the roster/s);
+  expect(within(notice).queryByRole('button', { name: 'Ignore' })).toBeNull();
+  await press('Review');
+  expect(onreview).toHaveBeenCalledOnce();
+});
+
+const CLASS = ['Eva García López', 'Eva Green', 'Robert Lee', 'Ann Lee', 'Ann Lee', '欧阳小明', '王伟'].map((name, i) =>
+  record(`r${i}`, name, { key: `id:${i}`, id: `202400${i}`, email: `user${i}@example.edu` }),
+);
+const suggested = (name: string, { students = [], records = CLASS, ...rest } = {}) =>
+  mergeSuggester(records, { students, roster: records })(record('rs1', name, { unlisted: 's1', ...rest }))?.record ??
+  null;
+
+test.each([
+  ['Eva Garcia', 'r0'],
+  ['garcia-lopez, e.', 'r0'],
+  ['LOPEZ EVA', 'r0'],
+  ['Eva Gracia', 'r0'],
+  ['Rob Lee', 'r2'],
+  ['Robert James Lee', 'r2'],
+  ['小明', 'r5'],
+  ['王伟2024006', 'r6'],
+  ['Ann Lee 2024004', 'r4'],
+  ['user2', 'r2'],
+])('one press can merge %s into %s', (name, expected) => {
+  expect(suggested(name)).toBe(expected);
+});
+
+test.each(['Eva', 'Eva G', 'Ann Lee', 'Lee', 'Maria Garcia', '王芳', 'E', 'Robert Lee (2)'])(
+  'no merge is offered for %s, which fits several entries or none, or is known to be somebody else',
+  (name) => {
+    expect(suggested(name)).toBeNull();
+  },
+);
+
+test('no merge is offered when two entries fit, even if one of them is online', () => {
+  const records = ['NKEM ADA OKAFOR', 'NKEM OBI OKAFOR'].map((name, i) =>
+    record(`r${i}`, name, { key: `name:${name}` }),
+  );
+  const students = [student('s1', 'Nkem Okafor'), student('s2', 'NKEM OBI OKAFOR', null, { record: 'r1' })];
+  expect(suggested('Nkem Okafor', { records: records.slice(0, 1) })).toBe('r0');
+  expect(suggested('Nkem Okafor', { records, students })).toBeNull();
+});
+
+test('no merge is suggested for two who are both online, or whose marks disagree', () => {
+  const students = [student('s1', 'Eva Garcia'), student('s2', 'Eva García López', null, { record: 'r0' })];
+  expect(suggested('Eva Garcia', { students })).toBeNull();
+  const records = [{ ...CLASS[0], uploaded: { upload_1: 80 } }];
+  expect(suggested('Eva Garcia', { records, uploaded: { upload_1: 60 } })).toBeNull();
+});
+
+test('the notice merges a likely match in one press, and undoes it in another', async () => {
+  const { model, view, request } = desk();
+  render(RecordNotices, { model, view: { ...view, records: { changes: 0, requests: 0, unlisted: 2 } } });
+  await screen.findByText('“Rob” isn’t on the roster under that name.');
+  expect(request.mock.calls).toEqual([['records', {}]]);
+  expect(screen.getByRole('status').textContent).not.toContain('Zoe');
+  request.mockResolvedValueOnce({ ok: true, records: [ANN, ROBERT, ZOE] });
+  await press('Merge with Robert Lee');
+  expect(request).toHaveBeenLastCalledWith('records', { command: { type: 'merge', from: 'rs3', into: 'r2' } });
+  await waitFor(() => expect(document.activeElement?.textContent.trim()).toBe('Undo merge'));
+  await press('Undo merge');
+  expect(request).toHaveBeenLastCalledWith('records', { command: { type: 'unmerge', record: 'rs3' } });
+  await screen.findByRole('button', { name: 'Merge with Robert Lee' });
+});
+
+test('the dashboard and its rooms call each student by the name on their record', () => {
+  const view = deskView({
+    roster: listed('Eva García López'),
+    students: [student('s1', 'eva', null, { key: 'name:EVA GARCÍA LÓPEZ' }), student('s2', 'Guest')],
+    absent: [student('s3', 'Robert', null, { recordName: 'Rob' })],
+  });
+  const { students, absent } = withRosterNames(view);
+  expect([...students, ...absent].map(({ name }) => name)).toEqual(['Eva García López', 'Guest', 'Rob']);
+  const room = { seats: [{ name: 'eva', partners: [] }], red: { name: 'Robert' }, watchers: [] };
+  expect(roomWithNames(room, rosterNames(view))).toMatchObject({
+    seats: [{ name: 'Eva García López' }],
+    red: { name: 'Rob' },
+  });
+});
+
+test('exported links keep the roster’s order', async () => {
+  const save = vi.spyOn(files, 'saveFile').mockReturnValue();
+  const { model, view, request } = desk();
+  const links = [ANN, ROBERT].map((one) => ({ record: one.record, link: `secret-${one.record}` }));
+  request.mockResolvedValue({ ok: true, records: [ROBERT, ANN], links });
+  render(PersonalLinks, { model, view });
+  await press(/^Export for a mail merge/);
+  await waitFor(() => expect(save).toHaveBeenCalled());
+  expect(save.mock.calls[0]?.[1].match(/secret-\w+/g)).toEqual(['secret-r2', 'secret-r1']);
+});
+
+test('exported links have an address that students can reach, and names are never formulas', async () => {
+  const save = vi.spyOn(files, 'saveFile').mockReturnValue();
+  const { model, view, taught } = desk();
+  render(PersonalLinks, { model, view });
+  await press(/^Export for a mail merge/);
+  await waitFor(() => expect(save).toHaveBeenCalled());
+  const address = `http://10.0.0.1:${location.port}/class/K7Q4MX`;
+  const text = save.mock.calls[0]?.[1] as string;
+  expect(text.split('\r\n')).toEqual([
+    '\uFEFFname,email,id,link',
+    `"'=Ann Ray",ann@example.edu,1,${address}#secret-r1`,
+    `Robert Lee,,2,${address}#secret-r2`,
+  ]);
+  await fireEvent.click(screen.getByRole('checkbox'));
+  expect(taught).toEqual([{ type: 'require-links', on: true }]);
+});
+
+test('a damaged record’s notice names the student, and shows how to restore it and the remaining data', async () => {
+  const { model, request } = desk();
+  render(DamagedRecords, { model, damaged: [{ record: 'r2', name: 'Robert Lee', remains: '"understanding":90' }] });
+  expect(screen.getByRole('status').textContent).toContain('The stored record of Robert Lee is damaged');
+  await press('How to restore it');
+  expect(screen.getByText(/Upload the roster again/)).toBeTruthy();
+  expect(screen.getByText('"understanding":90')).toBeTruthy();
+  await press('I’ve restored it');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'restored', record: 'r2' } });
+});
