@@ -6,7 +6,7 @@
   import { listed } from '#client/ui/words/text.ts';
   import { gameWarnings, gamesUnderWay } from './game-warnings.ts';
   import type { StepPanelProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
-  import MissionsEditor from './MissionsEditor.svelte';
+  import NightsEditor from './NightsEditor.svelte';
   import WallGame from './WallGame.svelte';
 
   export const info: StepInfo<'missions'> = {
@@ -53,4 +53,4 @@
 
 {#snippet projector(props: ProjectorProps<'missions'>)}<WallGame {...props} />{/snippet}
 
-{#snippet editor(props: EditorProps<'missions'>)}<MissionsEditor {...props} />{/snippet}
+{#snippet editor(props: EditorProps<'missions'>)}<NightsEditor {...props} />{/snippet}
