@@ -82,8 +82,8 @@
   const protocols = classProtocols();
   const protocol = $derived(view && loadedProtocolOf(protocols, view.settings.room));
   let edited = $state.raw<MeetingWithSteps>();
-  let readsPlan = $state(false);
-  let planHeight = $state(0);
+  let readsAgenda = $state(false);
+  let agendaHeight = $state(0);
 
   const unreadable = $derived(view?.unreadable.map((code) => view.rooms.indexOf(code) + 1) ?? []);
   const presented = $derived(address.debrief);
@@ -103,7 +103,7 @@
     address.lead(session);
   }
 
-  function editPlan(): void {
+  function editAgenda(): void {
     if (view === null) return;
     const summary = view.meetings[view.meeting - 1];
     edited = summary && { ...summary, steps: view.agenda.steps };
@@ -211,7 +211,7 @@
         role="tabpanel"
         tabindex="-1"
         aria-labelledby="{uid}-panel-{tab}"
-        style:--foot="{isPresenting ? 0 : planHeight}px"
+        style:--foot="{isPresenting ? 0 : agendaHeight}px"
       >
         {#if presented !== null && debrief !== undefined}
           {#key debrief}
@@ -241,8 +241,8 @@
             {view}
             {access}
             onroom={(code: string) => (address.room = code)}
-            onedit={editPlan}
-            onread={() => (readsPlan = true)}
+            onedit={editAgenda}
+            onread={() => (readsAgenda = true)}
           />
         {:else if tab === 'meetings'}
           <MeetingsTab
@@ -267,15 +267,15 @@
           {model}
           {view}
           isHidden={tab !== 'teach' || view.recess !== undefined || offersPlayOrTeach({ model, view, protocol })}
-          bind:height={planHeight}
+          bind:height={agendaHeight}
           onnext={() => address.showStep()}
-          onedit={editPlan}
-          onread={() => (readsPlan = true)}
+          onedit={editAgenda}
+          onread={() => (readsAgenda = true)}
         />
       {/if}
       {#if edited}<AgendaEditor {model} {view} meeting={edited} onclose={() => (edited = undefined)} />{/if}
-      {#if readsPlan && protocol.lecture}
-        <AgendaSheet {view} lecture={protocol.lecture} onclose={() => (readsPlan = false)} />
+      {#if readsAgenda && protocol.lecture}
+        <AgendaSheet {view} lecture={protocol.lecture} onclose={() => (readsAgenda = false)} />
       {/if}
     {/if}
   </DashboardFrame>

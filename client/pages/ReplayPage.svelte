@@ -39,13 +39,13 @@
   async function open(wanted: string) {
     const kept = await findFullestGame(protocols, wanted);
     if (kept === null) return openGameCopy() ? new Promise<never>(() => undefined) : null;
-    const desk = dashboardCredential(kept.card);
+    const credential = dashboardCredential(kept.card);
     const [card, opened, team] = await Promise.all([
       withLessonTitle(protocols, library, kept.card),
       openSession(protocols, kept.body),
-      desk &&
+      credential &&
         import('../class/meetings/games/team-replay.ts').then(({ fetchTeamReplay }) =>
-          fetchTeamReplay(desk, sessionOf(kept.card)),
+          fetchTeamReplay(credential, sessionOf(kept.card)),
         ),
     ]);
     if (kept.insteadOf !== undefined && opened.ok) readdress(wanted, card.id, opened.session, kept.insteadOf);

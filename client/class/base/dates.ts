@@ -50,8 +50,8 @@ function withTimes<From, To>(
   return {
     ...material,
     ...(start !== undefined && { start: convert(start) }),
-    meetings: material.meetings.map(({ dates, ...plan }) => ({
-      ...plan,
+    meetings: material.meetings.map(({ dates, ...meeting }) => ({
+      ...meeting,
       ...(dates && { dates: dates.map((date) => ({ section: date.section, ...convertDate(date) })) }),
     })),
     homework: material.homework.map((one) => ({ ...one, until: one.until === null ? null : convert(one.until) })),

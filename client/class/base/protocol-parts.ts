@@ -66,7 +66,7 @@ export interface Lecture {
   /** On the projector while the rooms play. The first line is the heading. */
   readonly task?: (armies: number) => readonly string[];
   /** Advice while a room has yet to finish two nights, and once all have. */
-  readonly missions?: Readonly<Record<'wait' | 'may', Text>>;
+  readonly nightsAdvice?: Readonly<Record<'wait' | 'may', Text>>;
   /** Maps the story's words to the textbook's. It states no rule, because students see it while they answer questions. */
   readonly terms: { readonly heading: Text; readonly rows: readonly (readonly [story: Text, textbook: Text])[] };
   readonly takeaways: readonly Text[];

@@ -42,9 +42,9 @@
     (hasNone ? homeworkAfter(view, null) : own).filter((one) => 'id' in one).slice(0, hasNone ? 1 : undefined),
   );
   const usual = $derived.by(() => {
-    const plan = watched.meeting;
-    if (!mayEdit || !hasNone || drafts.length > 0 || plan === null || isOnlyPlay(plan.steps)) return null;
-    return masterySet(conceptsTaught(protocolIn(protocols, plan).outline, plan.steps, meeting));
+    const agenda = watched.meeting;
+    if (!mayEdit || !hasNone || drafts.length > 0 || agenda === null || isOnlyPlay(agenda.steps)) return null;
+    return masterySet(conceptsTaught(protocolIn(protocols, agenda).outline, agenda.steps, meeting));
   });
   const toMeet = $derived(sectionsToMeet(view, meeting));
 

@@ -13,8 +13,8 @@ import { m } from '#messages';
 import { nearestAgenda } from '../meetings/meeting-list.ts';
 import type { ClassPageProtocols } from '../base/class-protocols.ts';
 
-function focused(plan: readonly MeetingStep[], puzzle: string, concepts: readonly Concept[]): readonly MeetingStep[] {
-  return plan.map((step) => {
+function focused(agenda: readonly MeetingStep[], puzzle: string, concepts: readonly Concept[]): readonly MeetingStep[] {
+  return agenda.map((step) => {
     if (step.kind === 'warm-up') return { ...step, puzzle };
     return step.kind === 'ticket' ? { ...step, concepts } : step;
   });
@@ -26,7 +26,7 @@ export function unitMaterial(protocols: ClassPageProtocols): Material {
   const raft = named('raft');
   const commit = named('two-phase-commit');
   const sequel = paxos.lecture?.sequel;
-  const plans = {
+  const agendas = {
     phases: focused(BATTLE_AGENDAS[50], 'accept-everything', [
       'majorities',
       'promising',
@@ -44,7 +44,9 @@ export function unitMaterial(protocols: ClassPageProtocols): Material {
     raft: nearestAgenda(raft.outline, 50, []),
     commit: nearestAgenda(commit.outline, 20, []),
   };
-  const warmUps = Object.values(plans).flatMap((plan) => plan.flatMap((step) => ('puzzle' in step ? step.puzzle : [])));
+  const warmUps = Object.values(agendas).flatMap((agenda) =>
+    agenda.flatMap((step) => ('puzzle' in step ? step.puzzle : [])),
+  );
 
   /** The core path of these chapters, without the puzzles that any meeting sets. Pages can't be assigned, so a puzzle stands in for one. */
   function chapters(ids: readonly ChapterId[]): TaskInput {
@@ -62,35 +64,35 @@ export function unitMaterial(protocols: ClassPageProtocols): Material {
     {
       on: paxos,
       topic: m.unit_paxos(),
-      steps: plans.phases,
+      steps: agendas.phases,
       title: m.unit_paxos_homework(),
       task: chapters(['choosing', 'promises']),
     },
     {
       on: paxos,
       topic: m.unit_again(),
-      steps: plans.march,
+      steps: agendas.march,
       title: m.unit_again_homework(),
       task: chapters(['knowing', 'systems', 'finale']),
     },
     {
       on: paxos,
       topic: m.unit_multi(),
-      steps: plans.multi,
+      steps: agendas.multi,
       title: m.unit_multi_homework(),
       task: { kind: 'own', questions: sequel?.homework() ?? [], sealed: true } as const,
     },
     {
       on: raft,
       topic: m.unit_raft(),
-      steps: plans.raft,
+      steps: agendas.raft,
       title: m.unit_raft_homework(),
       task: chapters(['leaders', 'logs']),
     },
     {
       on: commit,
       topic: m.unit_commit(),
-      steps: plans.commit,
+      steps: agendas.commit,
       title: m.unit_commit_homework(),
       task: questionSet(allConcepts(protocols)),
     },

@@ -38,10 +38,10 @@ export function preparedAgendas(outline: Outline, earlier: Earlier): readonly (r
 
 /** The protocol's prepared agenda that is closest in length. Zero minutes stand for an untimed agenda. */
 export function nearestAgenda(outline: Outline, minutes: number, earlier: Earlier): readonly MeetingStep[] {
-  const plans = preparedAgendas(outline, earlier);
-  const distance = (plan: readonly MeetingStep[]): number => Math.abs(minutesOf(plan) - (minutes || USUAL_MINUTES));
-  const [nearest = []] = plans.filter((plan) => minutesOf(plan) > 0).sort((a, b) => distance(a) - distance(b));
-  return plans.find((plan) => minutesOf(plan) === minutes) ?? nearest;
+  const agendas = preparedAgendas(outline, earlier);
+  const distance = (agenda: readonly MeetingStep[]): number => Math.abs(minutesOf(agenda) - (minutes || USUAL_MINUTES));
+  const [nearest = []] = agendas.filter((agenda) => minutesOf(agenda) > 0).sort((a, b) => distance(a) - distance(b));
+  return agendas.find((agenda) => minutesOf(agenda) === minutes) ?? nearest;
 }
 
 /** The lecture adapted to this meeting. A meeting that includes the briefing always gets the introductory version. */
@@ -58,8 +58,8 @@ export function lectureFor(
 
 export const stepDigest = (step: MeetingStep): string =>
   digestOf({ ...step, id: undefined, minutes: undefined, sets: undefined });
-export const hasStep = (plan: readonly MeetingStep[], step: MeetingStep): boolean =>
-  plan.map(stepDigest).includes(stepDigest(step));
+export const hasStep = (agenda: readonly MeetingStep[], step: MeetingStep): boolean =>
+  agenda.map(stepDigest).includes(stepDigest(step));
 
 export const isSameAgenda = (one: readonly MeetingStep[], other: readonly MeetingStep[]): boolean =>
   one.length === other.length &&

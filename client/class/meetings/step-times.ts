@@ -12,10 +12,10 @@ export function stepTimeLeft({ steps, at, elapsed }: Timed, since: number): numb
 
 /**
  * Each step's start time, in milliseconds since 1970. Future steps follow one another and never start before now. Null
- * for past steps, and after a step without a duration. `since`: the time since `plan` arrived.
+ * for past steps, and after a step without a duration. `since`: the time since `agenda` arrived.
  */
-export function stepStartTimes(plan: Timed, since: number, now: number): readonly (number | null)[] {
-  const { steps, at, elapsed } = plan;
+export function stepStartTimes(agenda: Timed, since: number, now: number): readonly (number | null)[] {
+  const { steps, at, elapsed } = agenda;
   let next: number | null = elapsed === null ? now : now - elapsed - since;
   return steps.map(({ minutes }, i) => {
     if (i < at) return null;

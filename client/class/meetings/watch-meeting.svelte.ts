@@ -36,10 +36,10 @@ export function watchMeeting(
 
   let last = known ?? null;
   const meeting = $derived.by(() => {
-    const plan = isCurrent
+    const agenda = isCurrent
       ? { steps: view.agenda.steps, protocol: protocolIdOf(view.settings.room) }
       : (fetched.answer?.meeting ?? last);
-    if (summary !== undefined && plan !== null) last = { ...summary, protocol: plan.protocol, steps: plan.steps };
+    if (summary !== undefined && agenda !== null) last = { ...summary, protocol: agenda.protocol, steps: agenda.steps };
     return last;
   });
 

@@ -15,11 +15,11 @@
 
   const cast = useCast();
 
-  const mission = $derived(header.mission ?? 1);
+  const night = $derived(header.mission ?? 1);
 </script>
 
 <Note>
-  <p class="title">{nightTitle(cast, mission)}</p>
+  <p class="title">{nightTitle(cast, night)}</p>
   <p class="role">{@render children()}</p>
 </Note>
 

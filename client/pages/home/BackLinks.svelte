@@ -23,12 +23,12 @@
       .slice(0, MAX_ROOMS),
   );
   /** A single link covers all classes that this browser leads, however old they are. */
-  const desks = $derived(
+  const dashboards = $derived(
     led.slice(0, 1).map((code): RecentVisit => {
       return { kind: 'desk', code, at: recent.find(({ kind }) => kind === 'desk')?.at ?? 0 };
     }),
   );
-  const visits = $derived([...rooms, ...desks].sort((a, b) => b.at - a.at));
+  const visits = $derived([...rooms, ...dashboards].sort((a, b) => b.at - a.at));
 
   onMount(() => {
     for (const { code } of rooms) if (!isSoloCode(code)) void dropIfGone(code);

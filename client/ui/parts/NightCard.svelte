@@ -5,26 +5,26 @@
 
   interface Props {
     cast: Cast;
-    mission: number;
+    night: number;
     /** Replaces the briefing. */
     words?: string | undefined;
   }
-  let { cast, mission, words }: Props = $props();
+  let { cast, night, words }: Props = $props();
 
   const load = $derived(cast.nightPicture);
 </script>
 
 <div class="night-card stack-1 one-column">
-  <h2>{nightTitle(cast, mission)}</h2>
+  <h2>{nightTitle(cast, night)}</h2>
   {#if load}
     <div class="frame">
       <!-- If the picture fails to load, the briefing says the same. -->
       {#await load().catch(() => null) then picture}
-        {#if picture}<picture.default night={nightOf(cast.outline, mission).id} />{/if}
+        {#if picture}<picture.default night={nightOf(cast.outline, night).id} />{/if}
       {/await}
     </div>
   {/if}
-  <p>{words ?? nightBriefing(cast, mission)}</p>
+  <p>{words ?? nightBriefing(cast, night)}</p>
 </div>
 
 <style>

@@ -1,4 +1,4 @@
-/** Why a plan or a class can't be saved or loaded: where the fault is, and what to do about it. */
+/** Why an agenda or a class can't be saved or loaded: where the fault is, and what to do about it. */
 import type { AgendaFault } from '#shared/class/agenda-file.ts';
 import { STEP_KINDS } from '#shared/class/steps/table.ts';
 import type { FileFault } from '#shared/files/text-file.ts';
@@ -13,7 +13,7 @@ function sentenceOf({ code, number }: AgendaFault): string {
   return messageFor(`plan_fault_${code}`, { number, kinds: STEP_KINDS.join(', ') });
 }
 
-/** The entries of a plan's lists are counted from 1, as the editor shows them. The first list is that of the steps. */
+/** The entries of an agenda's lists are counted from 1, as the editor shows them. The first list is that of the steps. */
 const ENTRIES = new Map<unknown, (params: { number: number }) => string>([
   [undefined, m.plan_edit_step],
   ['steps', m.plan_edit_step],

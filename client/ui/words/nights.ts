@@ -7,21 +7,21 @@ import type { Cast } from './protocol-words.ts';
 export const isOldMarchNight = (night?: { readonly progress?: MarchProgress }): boolean =>
   night?.progress !== undefined && night.progress.edition === undefined;
 
-/** "The raid". `mission` counts a room's nights from 1, across its campaigns. */
-export function nightName(cast: Cast, mission: number, firstEdition = false): string {
-  const { id } = nightOf(cast.outline, mission);
+/** "The raid". `night` counts a room's nights from 1, across its campaigns. */
+export function nightName(cast: Cast, night: number, firstEdition = false): string {
+  const { id } = nightOf(cast.outline, night);
   const name = (firstEdition ? cast.firstEditionNames?.[id] : undefined) ?? cast.nights[id]?.[0];
   return name?.() ?? '';
 }
 
 /** "Night 4: The raid". */
-export function nightTitle(cast: Cast, mission: number, firstEdition = false): string {
+export function nightTitle(cast: Cast, night: number, firstEdition = false): string {
   return m.night_title({
-    number: nightOf(cast.outline, mission).number,
-    name: nightName(cast, mission, firstEdition),
+    number: nightOf(cast.outline, night).number,
+    name: nightName(cast, night, firstEdition),
   });
 }
 
-export function nightBriefing(cast: Cast, mission: number): string {
-  return cast.nights[nightOf(cast.outline, mission).id]?.[1]() ?? '';
+export function nightBriefing(cast: Cast, night: number): string {
+  return cast.nights[nightOf(cast.outline, night).id]?.[1]() ?? '';
 }

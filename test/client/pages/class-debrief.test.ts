@@ -6,7 +6,7 @@ import InWall from '#client/pages/InWall.svelte';
 import { firstDebriefCursor } from '#client/platform/net/debrief-follow.svelte.ts';
 import { exampleText } from '../../support/example-text.ts';
 import { agenda } from '../support/agenda.ts';
-import { deskView } from '../support/dashboard.ts';
+import { dashboardView } from '../support/dashboard.ts';
 import { setTabQuery, startRouter } from '#client/platform/browser/navigation.ts';
 import { PAGES } from '#client/pages/pages.ts';
 import { settled } from '../support/fake-socket.ts';
@@ -27,7 +27,7 @@ async function open(Page, game: object): Promise<void> {
   line.open();
   await settled();
   const played = [{ session, room: 'R00M01', ...game }];
-  const view = deskView({ rooms: [], students: [], played, agenda: agenda({ at: 1, elapsed: 0 }) });
+  const view = dashboardView({ rooms: [], students: [], played, agenda: agenda({ at: 1, elapsed: 0 }) });
   line.take('enterClass').answer({ ok: true, class: view, led: firstDebriefCursor(session) });
   await line.flush();
   await expect.poll(() => line.asked).toContain('debrief');

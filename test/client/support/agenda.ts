@@ -18,5 +18,5 @@ export function agenda(
   return { ...start, finished: [], gamesAt: null, steps: shownSteps(steps), ...rest };
 }
 
-/** The prepared plan at its missions. */
+/** The prepared agenda at its nights. */
 export const PLAYING = agenda({ at: 3, elapsed: 0, games: 'on' });

@@ -1,4 +1,4 @@
-/** A class at its instructor's desk, as short as a test can say it: real rooms, each on a line that the test holds. */
+/** A class at its instructor's dashboard, as short as a test can say it: real rooms, each on a line that the test holds. */
 import { agenda } from './agenda.ts';
 import { vi } from 'vitest';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
@@ -14,7 +14,7 @@ import { OFFERED_PROTOCOLS } from './render.ts';
 import { roomView } from './rooms.ts';
 import { KEEPING } from './retention.ts';
 
-export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
+export function dashboardView(rest: Partial<DashboardView> = {}): DashboardView {
   return {
     role: 'instructor',
     code: 'CLASS1',
@@ -46,7 +46,7 @@ export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
   };
 }
 
-export interface DeskRoom {
+export interface DashboardRoom {
   readonly code: string;
   readonly line: FakeLine;
   readonly model: RoomModel;
@@ -77,7 +77,7 @@ export function hostedRoom(
   return { ...view, code, game, seats, settings: ROOM_DEFAULTS, ...rest };
 }
 
-export async function deskRoom(code: string, shape: Shape = {}): Promise<DeskRoom> {
+export async function dashboardRoom(code: string, shape: Shape = {}): Promise<DashboardRoom> {
   const line = new FakeLine();
   const model = new RoomModel(OFFERED_PROTOCOLS, new Connection(line), { code, token: 't'.repeat(32) });
   line.open();
@@ -97,8 +97,8 @@ export interface FakeClass {
 }
 
 /** Everything that is asked of it is done. */
-export function fakeClass(rooms: readonly DeskRoom[], rest: Partial<DashboardView> = {}): FakeClass {
-  const view = deskView({ rooms: rooms.map(({ code }) => code), ...rest });
+export function fakeClass(rooms: readonly DashboardRoom[], rest: Partial<DashboardView> = {}): FakeClass {
+  const view = dashboardView({ rooms: rooms.map(({ code }) => code), ...rest });
   const teach = vi.fn(() => Promise.resolve(null));
   const request = vi.fn(() => Promise.resolve({ ok: true }));
   const model = { may: () => true, view, rooms: new Map(rooms.map((room) => [room.code, room.model])), teach, request };

@@ -44,7 +44,7 @@ export function studentDiscussion(
   return { number: 1, stage: 'first-vote', question, played: true, outcome: null, first: null, second: null, ...rest };
 }
 
-export function deskView(rooms: readonly string[], rest: Partial<DashboardView> = {}): DashboardView {
+export function dashboardView(rooms: readonly string[], rest: Partial<DashboardView> = {}): DashboardView {
   return {
     role: 'instructor',
     code: 'CLASS2',

@@ -31,7 +31,7 @@ export const STUDENTS = [
   student('s5', 'Eve'),
 ];
 
-export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
+export function dashboardView(rest: Partial<DashboardView> = {}): DashboardView {
   return {
     role: 'instructor',
     code: 'K7Q4MX',

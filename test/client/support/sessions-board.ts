@@ -60,7 +60,7 @@ export const student = (name: string, called: string | null): StudentOfClass => 
   listed: false,
 });
 
-export const desk = (rest: Partial<DashboardView> = {}): DashboardView => ({
+export const dashboard = (rest: Partial<DashboardView> = {}): DashboardView => ({
   role: 'instructor',
   code: 'CLASS1',
   locked: false,
@@ -96,7 +96,7 @@ function keeper(...rooms: readonly RoomView[]): ClassModel {
       asked.push({ name, request, answer: resolve });
     });
   return {
-    view: desk(),
+    view: dashboard(),
     status: { state: 'online' },
     may: () => true,
     request: request as ClassModel['request'],

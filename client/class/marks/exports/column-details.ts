@@ -13,7 +13,7 @@ import type { DetailColumns } from './grade-files.ts';
 import { conceptsNeedingWork } from '#shared/class/marks/standing.ts';
 
 type Request = Connection['request'];
-type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster' | 'asks'>;
+type Dashboard = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster' | 'asks'>;
 
 export function countedMarksOf({ marks, counted }: MarksView, { record }: GradebookRow): DiagnosedMarks | undefined {
   return marks[counted[record] ?? ''];
@@ -22,7 +22,7 @@ export function countedMarksOf({ marks, counted }: MarksView, { record }: Gradeb
 export async function fetchDetailColumns(
   protocols: Outlined,
   request: Request,
-  desk: Desk,
+  dashboard: Dashboard,
   column: WorkColumn,
 ): Promise<(DetailColumns & { readonly ok: true }) | Failure> {
   const { scope } = columnTraits(column);
@@ -30,10 +30,10 @@ export async function fetchDetailColumns(
   if (!view.ok) return view;
   const grid = await withRetry(() => request('standings', { scope }));
   if (!grid.ok) return grid;
-  const grade = await fetchGradeColumns(request, desk, column, view);
+  const grade = await fetchGradeColumns(request, dashboard, column, view);
   if (!grade.ok) return grade;
   const concepts = conceptsIn(protocols, view);
-  const usernames = desk.roster.some(({ username }) => username !== null) ? ['username'] : [];
+  const usernames = dashboard.roster.some(({ username }) => username !== null) ? ['username'] : [];
   return {
     ok: true,
     columns: [...grade.columns, ...usernames, 'participation', 'understanding', 'weakest', ...concepts],

@@ -15,7 +15,7 @@ import { bestAttempts } from '../best-attempts.ts';
 import type { DetailColumns } from './grade-files.ts';
 
 type Request = Connection['request'];
-type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments' | 'asks'>;
+type Dashboard = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments' | 'asks'>;
 
 /** The parts of a grade, and each student's points for them. */
 interface Breakdown {
@@ -49,13 +49,13 @@ function ticketCells(marks: Marks | undefined): ReturnType<Breakdown['todays']> 
 
 export async function fetchGradeColumns(
   request: Request,
-  desk: Desk,
+  dashboard: Dashboard,
   column: WorkColumn,
   view: MarksView,
 ): Promise<(DetailColumns & { readonly ok: true }) | Failure> {
   const breakdown = await (column.kind === 'homework'
-    ? homeworkBreakdown(request, desk, column.assignment)
-    : meetingBreakdown(request, desk, column.meeting, view));
+    ? homeworkBreakdown(request, dashboard, column.assignment)
+    : meetingBreakdown(request, dashboard, column.meeting, view));
   if (!breakdown.ok) return breakdown;
   return {
     ok: true,
@@ -75,7 +75,7 @@ export async function fetchGradeColumns(
 /** Covers the games that have ended and can still be read. */
 async function meetingBreakdown(
   request: Request,
-  desk: Desk,
+  dashboard: Dashboard,
   meeting: number,
   { sessions, marks, grades = {} }: MarksView,
 ): Promise<Breakdown | Failure> {
@@ -83,10 +83,10 @@ async function meetingBreakdown(
   for (let i = 0; i < sessions.length; i += SESSIONS_AT_ONCE) {
     const reply = await withRetry(() => request('deeds', { sessions: sessions.slice(i, i + SESSIONS_AT_ONCE) }));
     if (!reply.ok) return reply;
-    for (const { session, round } of desk.played) games.push({ round, activity: reply.games[session] ?? [] });
+    for (const { session, round } of dashboard.played) games.push({ round, activity: reply.games[session] ?? [] });
   }
   const played = games.filter(({ activity }) => activity.length > 0);
-  const { students, asks } = meeting === desk.meeting ? desk : { students: [], asks: [] };
+  const { students, asks } = meeting === dashboard.meeting ? dashboard : { students: [], asks: [] };
   const hasCome = (who: string): boolean =>
     who in marks || who in grades || students.some(({ student }) => student === who);
   return {
@@ -100,10 +100,10 @@ async function meetingBreakdown(
   };
 }
 
-async function homeworkBreakdown(request: Request, desk: Desk, number: number): Promise<Breakdown | Failure> {
+async function homeworkBreakdown(request: Request, dashboard: Dashboard, number: number): Promise<Breakdown | Failure> {
   const reply = await withRetry(() => request('results', { assignment: number }));
   if (!reply.ok) return reply;
-  const assignment = desk.assignments.find((one) => one.assignment === number);
+  const assignment = dashboard.assignments.find((one) => one.assignment === number);
   if (assignment === undefined) return { ok: false, code: 'unknown-assignment', params: {} };
   if ('task' in assignment) {
     const what = contentsOf(assignment.task).items.length > 0 ? 'goals' : 'answers';

@@ -95,7 +95,7 @@
   hidden={!isShown}
   bind:this={section}
   bind:offsetHeight={height}
-  {@attach isShown && rootClass('above-plan')}
+  {@attach isShown && rootClass('above-agenda')}
 >
   {#if showsNotes && lecture}
     <div class="notes" id="{uid}-notes" role="group" aria-label={m.notes_heading()}>
@@ -164,7 +164,7 @@
       position: sticky;
     }
     /* Scroll a focused control out from under the bar, but don't scroll for the bar's own buttons. */
-    :global(html.above-plan) {
+    :global(html.above-agenda) {
       scroll-padding-bottom: 8rem;
     }
     .bar :global(button) {

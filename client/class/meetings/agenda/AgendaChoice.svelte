@@ -25,13 +25,13 @@
   /** A protocol's sequel is listed as a separate subject, so the agendas of other lengths aren't offered for it. */
   const isSequel = $derived(hasSequelStep(steps, sequel, usual));
   const subject = $derived(isSequel ? `${protocol} sequel` : protocol);
-  const plans = $derived(isSequel ? [sequel] : usual);
+  const agendas = $derived(isSequel ? [sequel] : usual);
   let asked = $state.raw<(() => void) | null>(null);
 
-  const isCurrent = (plan: readonly MeetingStep[]): boolean => isSameAgenda(plan, steps);
+  const isCurrent = (agenda: readonly MeetingStep[]): boolean => isSameAgenda(agenda, steps);
 
-  function choose(plan: readonly MeetingStep[], id: typeof protocol, ondone?: () => void): void {
-    if (id === protocol && isCurrent(plan)) return ondone?.();
+  function choose(agenda: readonly MeetingStep[], id: typeof protocol, ondone?: () => void): void {
+    if (id === protocol && isCurrent(agenda)) return ondone?.();
     const meeting = currentKey(view);
     const replaces = digestOf(steps);
     async function replace(): Promise<void> {
@@ -39,7 +39,7 @@
       const refusal = await model.teach({
         type: 'set-steps',
         meeting,
-        steps: plan.map((step) => ({ ...step, id: newId() })),
+        steps: agenda.map((step) => ({ ...step, id: newId() })),
         replaces,
         ...(id !== protocol && { protocol: id }),
       });
@@ -57,8 +57,8 @@
   }
 
   /** The agenda length chosen before a change of protocol. It is restored for the next protocol that has an agenda of that length. */
-  let change = $state.raw<{ readonly from: number; readonly plan: readonly MeetingStep[] } | null>(null);
-  const wanted = $derived(change !== null && isCurrent(change.plan) ? change.from : minutesOf(steps));
+  let change = $state.raw<{ readonly from: number; readonly agenda: readonly MeetingStep[] } | null>(null);
+  const wanted = $derived(change !== null && isCurrent(change.agenda) ? change.from : minutesOf(steps));
 
   function chooseProtocol(select: HTMLSelectElement): void {
     const [id = protocol, wantsSequel] = select.value.split(' ');
@@ -67,9 +67,9 @@
     select.value = subject;
     change = {
       from: wanted,
-      plan: wantsSequel && lecture?.sequel ? lecture.sequel.steps() : nearestAgenda(outline, wanted, earlier),
+      agenda: wantsSequel && lecture?.sequel ? lecture.sequel.steps() : nearestAgenda(outline, wanted, earlier),
     };
-    choose(change.plan, id);
+    choose(change.agenda, id);
   }
 </script>
 
@@ -85,9 +85,9 @@
   {/each}
 </select>
 <div class="line-1" role="group" aria-label={m.plan_length()}>
-  {#each plans as plan (plan)}
-    {const minutes = $derived(minutesOf(plan))}
-    <button class="button small" aria-pressed={isCurrent(plan)} onclick={() => choose(plan, protocol, onchosen)}>
+  {#each agendas as agenda (agenda)}
+    {const minutes = $derived(minutesOf(agenda))}
+    <button class="button small" aria-pressed={isCurrent(agenda)} onclick={() => choose(agenda, protocol, onchosen)}>
       {minutes === 0 ? m.plan_free() : m.lesson_minutes({ minutes })}
     </button>
   {/each}

@@ -148,7 +148,7 @@
       <button class="button" type="button" aria-expanded={nth !== null} onclick={offer}>{m.plan_edit_add()}</button>
       <AgendaFileButtons
         {...{ model, view, draft, check }}
-        onload={(plan) => undoable(m.plan_file_loaded(), () => draft.load(plan))}
+        onload={(file) => undoable(m.plan_file_loaded(), () => draft.load(file))}
         say={(words, kind) => (said = { words, kind })}
       />
     </p>

@@ -18,7 +18,7 @@
     draft: ReturnType<typeof agendaDraftOf>;
     /** Validates the draft and shows any error, because an invalid agenda's file couldn't be loaded again. */
     check: () => Promise<boolean>;
-    onload: (plan: AgendaFile) => void;
+    onload: (file: AgendaFile) => void;
     say: (words: string, kind?: 'fault') => void;
   }
   let { model, view, draft, check, onload, say }: Props = $props();

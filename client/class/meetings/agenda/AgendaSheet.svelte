@@ -25,7 +25,7 @@
 </script>
 
 <Dialog title={m.notes_sheet({ code: formatCode(view.code) })} {onclose} low>
-  <div class={['plan-sheet stack-4 breaks', { long: steps.length > AGENDAS[90].length }]}>
+  <div class={['agenda-sheet stack-4 breaks', { long: steps.length > AGENDAS[90].length }]}>
     <p class="screen-only"><PrintButton /></p>
     <ol>
       {#each steps as step, i (step.id)}
@@ -51,10 +51,10 @@
 <style>
   @media print {
     /* While the sheet is open, it is all that prints. */
-    :global(body:has(.plan-sheet) :not(:has(.plan-sheet), dialog *)) {
+    :global(body:has(.agenda-sheet) :not(:has(.agenda-sheet), dialog *)) {
       display: none !important;
     }
-    :global(dialog:has(.plan-sheet)) {
+    :global(dialog:has(.agenda-sheet)) {
       position: absolute !important;
       inset: 0 0 auto !important;
       width: auto !important;
@@ -66,10 +66,10 @@
       box-shadow: none !important;
       animation: none !important;
     }
-    :global(dialog:has(.plan-sheet))::backdrop {
+    :global(dialog:has(.agenda-sheet))::backdrop {
       display: none;
     }
-    .plan-sheet {
+    .agenda-sheet {
       display: block;
       columns: 2;
       column-gap: 6mm;

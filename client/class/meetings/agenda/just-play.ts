@@ -34,7 +34,7 @@ export function quickGamesOf(outline: Outline): readonly [QuickGame, ...QuickGam
 
 const untimed = (kind: 'arrive' | 'discuss' | 'ticket' | 'end'): MeetingStep => ({ kind, minutes: null });
 /** A game that doesn't count needs no exit ticket. */
-const shortPlan = (game: MeetingStep): readonly MeetingStep[] => [
+const quickAgenda = (game: MeetingStep): readonly MeetingStep[] => [
   untimed('arrive'),
   game,
   untimed('discuss'),
@@ -43,7 +43,7 @@ const shortPlan = (game: MeetingStep): readonly MeetingStep[] => [
 ];
 
 export const isQuickAgenda = (steps: readonly MeetingStep[]): boolean =>
-  Object.values(QUICK_GAMES).some((game) => isSameAgenda(shortPlan(game), steps));
+  Object.values(QUICK_GAMES).some((game) => isSameAgenda(quickAgenda(game), steps));
 
 /** Whether the class is at the game step of a short agenda, whose remaining steps are optional. */
 export const isInQuickGame = ({ steps, at }: AgendaView): boolean => at === 1 && isQuickAgenda(steps);
@@ -65,7 +65,7 @@ export function isAgendaUntouched({ view, protocol: { outline, lecture } }: Omit
     ...preparedAgendas(outline, view.meetings.slice(0, view.meeting - 1)),
     lecture?.sequel?.steps() ?? [],
   ];
-  return isQuickAgenda(steps) || prepared.some((plan) => isSameAgenda(plan, steps));
+  return isQuickAgenda(steps) || prepared.some((agenda) => isSameAgenda(agenda, steps));
 }
 
 /** Whether this is a new class's first meeting, with the agenda that every class starts with. */
@@ -87,7 +87,7 @@ export function agendaWithGame(
   const [arrival, second] = steps;
   if (arrival === undefined || (second && stepDigest(second) === stepDigest(QUICK_GAMES[game]))) return steps;
   if (isAgendaUntouched(meeting))
-    return shortPlan(QUICK_GAMES[game]).map((step, at) => ({ ...step, id: at === 0 ? arrival.id : newId() }));
+    return quickAgenda(QUICK_GAMES[game]).map((step, at) => ({ ...step, id: at === 0 ? arrival.id : newId() }));
   return [arrival, { ...QUICK_GAMES[game], id: newId() }, ...steps.slice(1)];
 }
 

@@ -28,9 +28,9 @@ const PATIENCE_MS = 5000;
 
 const failure = ({ code }: { readonly code: string }): Fetched => (RETRYABLE_REFUSALS.has(code) ? 'unreachable' : null);
 
-export function fetchTeamReplay(desk: Credential, session: string): Promise<Fetched> {
+export function fetchTeamReplay(credential: Credential, session: string): Promise<Fetched> {
   async function ask(connection: Connection): Promise<Fetched> {
-    const entered = await connection.request('enterClass', { ...desk, attended: 0 });
+    const entered = await connection.request('enterClass', { ...credential, attended: 0 });
     if (!entered.ok) return failure(entered);
     const reply = await withRetry(() => connection.request('session', { session, review: true }));
     if (!reply.ok) return failure(reply);
@@ -48,7 +48,7 @@ export function fetchTeamReplay(desk: Credential, session: string): Promise<Fetc
   }
 
   return Promise.race([
-    askOnce(ask, openSocket(desk.code, true)),
+    askOnce(ask, openSocket(credential.code, true)),
     new Promise<Fetched>((resolve) => void setTimeout(resolve, PATIENCE_MS, 'unreachable')),
   ]);
 }

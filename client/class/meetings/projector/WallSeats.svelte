@@ -81,7 +81,7 @@
             </span>
           </p>
           {#if showsNights && own !== undefined}
-            {const { number: night, length } = $derived(nightOf(protocolIn(protocols, own).outline, own.mission))}
+            {const { number: night, length } = $derived(nightOf(protocolIn(protocols, own).outline, own.night))}
             <p class={['nights', { stars: own.nights.length > 0 }]} aria-hidden={own.nights.length > 0}>
               {own.nights.map(starsOf).join(' ') || m.clock_night({ night, length })}
             </p>

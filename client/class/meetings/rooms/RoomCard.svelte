@@ -135,7 +135,7 @@
   </header>
   {#if progress !== undefined && !isCompact}
     <p class="night spread small">
-      {nightTitle(protocolIn(protocols, progress).cast, progress.mission)}<RoomStars nights={progress.nights} />
+      {nightTitle(protocolIn(protocols, progress).cast, progress.night)}<RoomStars nights={progress.nights} />
     </p>
   {/if}
   {@render camps(far, 'far')}

@@ -12,7 +12,7 @@ export interface RoomProgress {
   readonly room: number;
   readonly protocol: string;
   /** The number of its current or last night. */
-  readonly mission: number;
+  readonly night: number;
   /** How many nights it has finished in this step. */
   readonly finished: number;
   /** The nights of its campaign that have their stars. */
@@ -39,7 +39,7 @@ export function campaignProgress(
       {
         room: i + 1,
         protocol: view.protocol,
-        mission: view.mission.number,
+        night: view.mission.number,
         finished: games.length,
         nights,
         total: view.campaign?.total,

@@ -153,9 +153,9 @@ export class RoomCardModel {
     if ([...names].join() !== [...this.#names].join()) this.#names = names;
   }
 
-  look(desk: DashboardView): void {
+  look(dashboard: DashboardView): void {
     const at = performance.now();
-    this.number = desk.rooms.indexOf(this.code) + 1;
+    this.number = dashboard.rooms.indexOf(this.code) + 1;
     const { view } = this.model;
     if (view === null) return;
     const watched = this.model.watch?.game ?? null;
@@ -175,7 +175,7 @@ export class RoomCardModel {
       this.review === null ? live : { ...live, slips: slipsIn(this.review, live.slips) },
     );
     this.summary = summary;
-    const gone = desk.students.filter(({ place, is }) => {
+    const gone = dashboard.students.filter(({ place, is }) => {
       if (place?.room !== this.code) return false;
       // A player counts as present only with the room open, and not just the class.
       const own = place.role === 'player' ? view.seats.find(({ seat }) => seat === place.seat) : undefined;

@@ -78,7 +78,7 @@
   </header>
   <div class="rooms">
     {#if night !== undefined}
-      <div class="night"><NightCard cast={played.cast} mission={night} /></div>
+      <div class="night"><NightCard cast={played.cast} {night} /></div>
     {/if}
     <WallSeats {view} {progress} />
   </div>

@@ -25,7 +25,7 @@
 <script lang="ts">
   let { model, view, protocol, step, onroom }: StepPanelProps<'missions'> = $props();
 
-  const own = $derived(protocol.lecture?.missions);
+  const own = $derived(protocol.lecture?.nightsAdvice);
   const words = $derived({ may: own?.may, time: m.now_missions_time, done: m.now_missions_done });
 
   const clock = new PolledValue(() => performance.now());

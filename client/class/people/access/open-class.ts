@@ -13,13 +13,13 @@ let unanswered: string | null = null;
 
 export async function openClass(
   password: string,
-  plan: readonly MeetingStep[] = BATTLE_AGENDAS[50],
+  agenda: readonly MeetingStep[] = BATTLE_AGENDAS[50],
   more: { readonly settings?: ClassSettings; readonly rehearsal?: true } = {},
 ): Promise<Reply<'openClass'>> {
   const token = (unanswered ??= newToken());
   const secrets = password === '' ? {} : { password };
   const reply = await askOnce((connection) =>
-    connection.request('openClass', { token, plan: [...plan], ...more, ...secrets, ...accountProofFields() }),
+    connection.request('openClass', { token, plan: [...agenda], ...more, ...secrets, ...accountProofFields() }),
   );
   if (!reply.ok) return reply;
   unanswered = null;

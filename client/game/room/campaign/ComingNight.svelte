@@ -53,7 +53,7 @@
 <div class="idea" bind:this={card}>
   <NightCard
     {cast}
-    mission={number}
+    night={number}
     words={place === 'red' ? m.red_night_briefing({ goal: cast.redGoal() }) : undefined}
   />
 </div>

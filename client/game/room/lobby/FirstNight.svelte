@@ -26,7 +26,7 @@
 
 {#if view.campaign !== null && awaitsFirstNight(view) && cast.nightPicture}
   <div class="stack-2" {@attach !isReading && reveal}>
-    <NightCard {cast} mission={view.campaign.night} />
+    <NightCard {cast} night={view.campaign.night} />
     {#if model.nextAt !== null && !view.nextGame}
       <b class="heading-4" role="timer">
         {m.night_next_in({ seconds: Math.max(0, Math.round((model.nextAt - clock.now) / 1000)) })}

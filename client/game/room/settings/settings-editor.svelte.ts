@@ -69,10 +69,10 @@ export class SettingsEditor implements EditableSettings {
     this.#settle(Object.fromEntries(entries) as unknown as RoomSettings);
   }
 
-  /** The campaign stays at its night, unless another `mission` is given. */
-  changeCampaign(part: object, mission = this.#current.mission): void {
+  /** The campaign stays at its night, unless another `night` is given. */
+  changeCampaign(part: object, night = this.#current.mission): void {
     const now = this.#current;
-    this.#settle(campaignSettings(this.#outline(now), now.armies, mission, { ...now, ...part }));
+    this.#settle(campaignSettings(this.#outline(now), now.armies, night, { ...now, ...part }));
   }
 
   /** A battle keeps what the host has set for the last one. A script names kinds of letters, so another protocol drops it. */

@@ -99,7 +99,7 @@ export const lecture: Lecture = {
   sequel: { title: m.plan_multi, steps: multiPaxosSteps, homework: multiPaxosHomework },
   themeOf,
   task: (armies) => [m.wall_task(), m.wall_task_quorum({ quorum: quorumOf(armies), armies }), m.wall_task_roles()],
-  missions: { wait: m.now_missions_wait, may: m.now_missions_may },
+  nightsAdvice: { wait: m.now_missions_wait, may: m.now_missions_may },
   terms: {
     heading: m.glossary_paxos,
     rows: [

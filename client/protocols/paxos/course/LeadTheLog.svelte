@@ -23,7 +23,7 @@
 <button class="button" onclick={() => (isBriefing = true)}><Icon name="play" />{m.log_play()}</button>
 {#if isBriefing}
   <Dialog title={m.log_play()} onclose={() => (isBriefing = false)}>
-    <NightCard cast={castOfMarch} mission={MULTI_PAXOS_NIGHT} words={m.log_play_words()} />
+    <NightCard cast={castOfMarch} night={MULTI_PAXOS_NIGHT} words={m.log_play_words()} />
     <PlayButton seat="P1" {settings}>{m.night_start()}</PlayButton>
   </Dialog>
 {/if}

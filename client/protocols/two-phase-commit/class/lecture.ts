@@ -53,7 +53,7 @@ export const lecture: Lecture = {
     play: { goal: m.notes_play_goal, say: m.tpc_notes_play_say, tip: m.tpc_notes_play_tip },
   },
   task: () => [m.tpc_wall_task(), m.tpc_wall_task_roles()],
-  missions: { wait: m.tpc_now_missions_wait, may: m.tpc_now_missions_may },
+  nightsAdvice: { wait: m.tpc_now_missions_wait, may: m.tpc_now_missions_may },
   terms: {
     heading: m.tpc_wall_terms,
     rows: [

@@ -6,7 +6,7 @@ import { refused } from '#shared/wire/refusal.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
 import { ClassModel } from '#client/class/base/class-model.svelte.ts';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
-import { deskView, seatedView, studentDiscussion, studentView } from '../../support/classes.ts';
+import { dashboardView, seatedView, studentDiscussion, studentView } from '../../support/classes.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { roomView } from '../../support/rooms.ts';
@@ -125,7 +125,7 @@ describe('being in a class', () => {
   });
 
   test('the instructor enters every room of the class, and each room’s model takes only its own updates', async () => {
-    await enterClass(deskView(['ROOM22', 'ROOM33']));
+    await enterClass(dashboardView(['ROOM22', 'ROOM33']));
     await enterRoom('ROOM22', 'g2');
     await enterRoom('ROOM33', 'g3');
     expect([codes(), prepared('ROOM22'), prepared('ROOM33')]).toEqual([['ROOM22', 'ROOM33'], [], []]);
@@ -135,12 +135,12 @@ describe('being in a class', () => {
     expect([prepared('ROOM22'), prepared('ROOM33')]).toEqual([[], [1]]);
     expect([model.rooms.get('ROOM22')?.view?.armies, model.rooms.get('ROOM33')?.view?.armies]).toEqual([5, 3]);
     expect(line.asked).toEqual([]);
-    await show(deskView(['ROOM33', 'ROOM44']));
+    await show(dashboardView(['ROOM33', 'ROOM44']));
     expect([codes(), line.asked]).toEqual([['ROOM33', 'ROOM44'], ['enter']]);
   });
 
   test('a command sent from a room of the class carries that room’s code', async () => {
-    await enterClass(deskView(['ROOM22', 'ROOM33']));
+    await enterClass(dashboardView(['ROOM22', 'ROOM33']));
     await enterRoom('ROOM22', 'g2');
     await enterRoom('ROOM33', 'g3');
     void model.rooms.get('ROOM33')?.arrange({ type: 'start' });
@@ -275,7 +275,7 @@ describe('sending commands to the class', () => {
   });
 
   test('a rate-limited instructor’s command is resent after the delay that the server gives', async () => {
-    await enterClass(deskView([]));
+    await enterClass(dashboardView([]));
     const done = vi.fn();
     void model.teach({ type: 'seat', all: false }).then(done);
     const { request, answer } = line.take('teach');
@@ -291,13 +291,13 @@ describe('sending commands to the class', () => {
   });
 
   test('a step asks the server to track the rules that each student keeps', async () => {
-    await enterClass(deskView([]));
+    await enterClass(dashboardView([]));
     void model.teach({ type: 'go', from: 0, to: 1 });
     expect(line.take('teach').request.command).toEqual({ type: 'go', from: 0, to: 1, tracksRules: true });
   });
 
   test('a refusal is returned to the caller, and shown until the next command', async () => {
-    await enterClass(deskView([]));
+    await enterClass(dashboardView([]));
     const done = vi.fn();
     void model.teach({ type: 'seat', all: false }).then(done);
     line.take('teach').answer(refused('nobody-waits'));
@@ -310,16 +310,20 @@ describe('sending commands to the class', () => {
 });
 
 describe('an instructor’s commands that arrive late', () => {
-  const desk = (elapsed, rest = {}) => ({ ...deskView([]), agenda: { ...deskView([]).agenda, elapsed }, ...rest });
+  const dashboard = (elapsed, rest = {}) => ({
+    ...dashboardView([]),
+    agenda: { ...dashboardView([]).agenda, elapsed },
+    ...rest,
+  });
 
   test('a page that is left while offline delivers its last command, and then disconnects', async () => {
-    await enterClass(desk(null));
+    await enterClass(dashboard(null));
     line.drop();
     const close = vi.spyOn(model, 'close');
     model.closeWhenAnswered();
     void model.teach({ type: 'next-meeting', from: 1 });
     await online();
-    await enterClass(desk(null));
+    await enterClass(dashboard(null));
     const { request, answer } = line.take('teach');
     expect([request.command.type, close.mock.calls.length]).toEqual(['next-meeting', 0]);
     answer({ ok: true });
@@ -334,21 +338,21 @@ describe('an instructor’s commands that arrive late', () => {
   ])(
     'a command that %s has the “unbegun” flag only if it starts a meeting while none is running',
     async (_, elapsed, fields, unbegun) => {
-      await enterClass(desk(elapsed));
+      await enterClass(dashboard(elapsed));
       void model.teach({ type: 'hold-meeting', from: 1, meeting: 1, ...fields });
       expect(line.take('teach').request.command.unbegun).toBe(unbegun);
     },
   );
 
   test('a refusal is cleared once a class update shows that the command took effect, but a later refusal stays', async () => {
-    await enterClass(desk(null));
+    await enterClass(dashboard(null));
     model.refusal = refused('changed-meanwhile');
     model.withdrawRefusalIf(({ locked }) => locked);
     expect(model.refusal).not.toBeNull();
-    await show(desk(null, { locked: true }));
+    await show(dashboard(null, { locked: true }));
     expect(model.refusal).toBeNull();
     model.refusal = refused('log-full');
-    await show(desk(null, { locked: true }));
+    await show(dashboard(null, { locked: true }));
     expect(model.refusal).not.toBeNull();
   });
 });

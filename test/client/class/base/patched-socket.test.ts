@@ -2,13 +2,13 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ClassModel } from '#client/class/base/class-model.svelte.ts';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
 import { withPatches } from '#client/class/base/patched-socket.ts';
-import { deskView } from '../../support/classes.ts';
+import { dashboardView } from '../../support/classes.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { roomView } from '../../support/rooms.ts';
 
 const PLACE = { code: 'CLASS2', token: 't'.repeat(32) };
-const DESK = { ...deskView(), rooms: ['ROOM22'] };
+const DASHBOARD = { ...dashboardView(), rooms: ['ROOM22'] };
 const ROOM = roomView({ session: null, phase: 'lobby', rest: { code: 'ROOM22' } });
 
 let line: FakeLine;
@@ -17,7 +17,7 @@ let model: ClassModel;
 async function enter(planEdits: number, frozen: boolean): Promise<void> {
   const { request, answer } = line.take('enterClass');
   expect(request).toEqual({ ...PLACE, patches: true });
-  answer({ ok: true, class: { ...DESK, planEdits } });
+  answer({ ok: true, class: { ...DASHBOARD, planEdits } });
   await line.flush();
   line.take('enter').answer({ ok: true, room: { ...ROOM, frozen }, log: null, verdict: null });
   await line.flush();

@@ -7,7 +7,7 @@ import ClassConcepts from '#client/class/marks/standings/ClassConcepts.svelte';
 import { runningMistakes } from '#client/class/meetings/rooms/people.ts';
 import { AGENDAS, BATTLE_AGENDAS, minutesOf, withIds } from '#shared/class/model/agenda.ts';
 import { agenda } from '../../support/agenda.ts';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { paxos } from '../../support/class-protocols.ts';
 import { withOpeningDiscussions } from '#client/class/marks/standings/opening-discussions.ts';
 import { suggestedAgenda } from '#shared/class/parts/agenda.ts';
@@ -33,7 +33,7 @@ const student = (number, name) => ({
 const STUDENTS = [student(1, 'Ann'), student(2, 'Bo'), student(3, 'Cy')];
 
 function show(Component, standings, rest, props = {}) {
-  const view = deskView(rest);
+  const view = dashboardView(rest);
   const { model, request, taught } = fakeModel(view);
   request.mockResolvedValue({ ok: true, standings });
   render(Component, { model, view, ...props });

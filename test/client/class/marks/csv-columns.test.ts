@@ -9,7 +9,7 @@ import { attemptsCsv } from '#client/class/marks/exports/attempts-csv.ts';
 import { actRowsCsv } from '#client/class/meetings/games/acts-csv.ts';
 import type { LessonAssignmentView } from '#shared/wire/class-view.ts';
 import { BYTE_ORDER_MARK } from '#shared/files/csv.ts';
-import { deskView } from '../../support/dashboard.ts';
+import { dashboardView } from '../../support/dashboard.ts';
 import { bookOf, homework, meeting, row } from '../../support/gradebook.ts';
 
 const docs = readFileSync(path.join(import.meta.dirname, '../../../../docs/reference/exports.md'), 'utf8');
@@ -26,9 +26,9 @@ const book = bookOf([row('Ann', { section: 'Lab A' })], [meeting(1), homework(1)
 const sheet = (column: string, details?: object) =>
   gradeFile(book, { format: 'spreadsheet', code: 'C', columns: [column], details }).text.split('\r')[0];
 const request = () => Promise.resolve({ ok: true, standings: {}, marks: {}, counted: {}, sessions: [], attempts: [] });
-const desk = deskView({ assignments: [{ assignment: 1, lesson: { questions: 1 } }] });
+const dashboard = dashboardView({ assignments: [{ assignment: 1, lesson: { questions: 1 } }] });
 const detailed = await Promise.all(
-  book.columns.map(async (one) => sheet(one.id, await fetchDetailColumns(PROTOCOLS, request, desk, one))),
+  book.columns.map(async (one) => sheet(one.id, await fetchDetailColumns(PROTOCOLS, request, dashboard, one))),
 );
 
 test.each([

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen, within } from '../../support/render
 import { afterEach, expect, test } from 'vitest';
 import DashboardNotices from '#client/class/whole/dashboard/DashboardNotices.svelte';
 import { refused } from '#shared/wire/refusal.ts';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { bookOf, homework, row } from '../../support/gradebook.ts';
 
 afterEach(cleanup);
@@ -16,7 +16,7 @@ const SECOND = { who: 'p2', trust: 'unknown', done: 4, size: 5, marks: mark(90) 
 const press = async (name) => fireEvent.click(await screen.findByRole('button', { name }));
 
 function notices(fields) {
-  const view = deskView(fields);
+  const view = dashboardView(fields);
   const { model, request } = fakeModel(view);
   const { rerender } = render(DashboardNotices, { view, model });
   const commands = () => request.mock.calls.flatMap(([, { command }]) => command ?? []);

@@ -14,7 +14,7 @@ import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { isInstalled } from '../../../../tools/programs.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
-import { deskView } from '../../support/dashboard.ts';
+import { dashboardView } from '../../support/dashboard.ts';
 import { bookOf, homework, meeting, row, TERM } from '../../support/gradebook.ts';
 
 const fileOf = (format: GradeFileOptions['format'], book: Gradebook, rest: Partial<GradeFileOptions> = {}) =>
@@ -222,9 +222,9 @@ describe('as a spreadsheet', () => {
     ]);
   });
 
-  async function detailed(book: Gradebook, answers: Record<string, object>, desk = deskView()) {
+  async function detailed(book: Gradebook, answers: Record<string, object>, dashboard = dashboardView()) {
     const request = (name: string) => Promise.resolve({ ok: true, standings: {}, ...answers[name] });
-    const details = await fetchDetailColumns(PROTOCOLS, request, desk, book.columns[0]);
+    const details = await fetchDetailColumns(PROTOCOLS, request, dashboard, book.columns[0]);
     return records(fileOf('spreadsheet', book, { columns: [book.columns[0]?.id], details }).text);
   }
 
@@ -251,7 +251,7 @@ describe('as a spreadsheet', () => {
       standings: { standings: { 'r-Ann': { choosing: { standing: 'needs-work', right: 3, missed: 2 } } } },
       deeds: { games: { a: [{ student: 's1', acted: true, broken: 1, lasted: 90_000 }], unreadable: null } },
     };
-    const [zoe, ann] = await detailed(TERM, answers, deskView({ played: [{ session: 'a', round: 1 }] }));
+    const [zoe, ann] = await detailed(TERM, answers, dashboardView({ played: [{ session: 'a', round: 1 }] }));
     expect(ann).toEqual({
       name: 'Ann',
       id: '0012',
@@ -284,8 +284,8 @@ describe('as a spreadsheet', () => {
     const attempts = [null, result, null].map((its, i) => ({ person: `p${i + 1}`, result: its }));
     const aliases = (...all: string[]) => ({ aliases: all.map((who) => ({ who, name: who })) });
     const book = bookOf([row('A', aliases('p1', 'p2')), row('B', aliases('p3')), row('C')], [homework(1)]);
-    const desk = deskView({ assignments: [{ assignment: 1, lesson: { questions: 0 } }] });
-    const sheet = await detailed(book, { marks: { marks: {}, counted: {} }, results: { attempts } }, desk);
+    const dashboard = dashboardView({ assignments: [{ assignment: 1, lesson: { questions: 0 } }] });
+    const sheet = await detailed(book, { marks: { marks: {}, counted: {} }, results: { attempts } }, dashboard);
     expect(sheet.map((one) => `${one['state']} ${one['goals_points']}`)).toEqual(['active 100', 'open 0', 'absent 0']);
   });
 });

@@ -10,7 +10,7 @@ import { conceptWords } from '#client/ui/words/by-id.ts';
 import { keyOwnQuestion } from '#shared/class/model/questions.ts';
 import type { Evidence } from '#shared/class/model/evidence.ts';
 import { marksOf, attemptOutcomeOf } from '#shared/class/marks/marks.ts';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { bookOf, homework, meeting, pair, row, TERM } from '../../support/gradebook.ts';
 import { begin, end, press, saved } from '../../support/sessions-board.ts';
 
@@ -45,7 +45,7 @@ const STANDINGS = {
 
 async function open(gradebook = TERM, rest = {}) {
   begin();
-  const view = deskView(rest);
+  const view = dashboardView(rest);
   const { model, request, taught } = fakeModel(view);
   const answers: Record<string, object> = {
     gradebook: { gradebook },
@@ -187,10 +187,10 @@ describe('a meeting that is still running', () => {
     row('Missed', { section: 'A', marks: [null] }),
   ]);
   const viewAt = (step, { finishing = 0, elapsed = 0, ...rest } = {}) => ({
-    agenda: { ...deskView().agenda, steps, at: step, elapsed },
+    agenda: { ...dashboardView().agenda, steps, at: step, elapsed },
     sittings: ['A', 'B'].map((section) => ({ meeting: 1, section, began: 1, held: true })),
     students: ['Came', 'Done', 'Guest'].map((name) => ({ record: `r-${name}` })),
-    ticket: { ...deskView().ticket, finishing },
+    ticket: { ...dashboardView().ticket, finishing },
     ...rest,
   });
   const RUNNING = [

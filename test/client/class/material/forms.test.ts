@@ -11,7 +11,7 @@ import { MULTI_PAXOS_NIGHT } from '#client/protocols/paxos/march/cast.ts';
 import { materialSchema } from '#shared/class/material/schema.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { refused } from '#shared/wire/refusal.ts';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 import { begin, end, press } from '../../support/sessions-board.ts';
 
@@ -22,7 +22,7 @@ const terms = { title: 'Week 2', until: Date.parse('2099-01-01T23:59'), leftOut:
 const task = { kind: 'questions', concepts: ['promising'], count: 11 };
 
 function offerDraft(homework) {
-  const view = { ...deskView(), drafts: [{ id: 7, ...terms, task }] };
+  const view = { ...dashboardView(), drafts: [{ id: 7, ...terms, task }] };
   const fake = fakeModel(view);
   fake.request.mockResolvedValue({ ok: true, homework });
   render(HomeworkOffer, { model: fake.model, view, meeting: 1 });
@@ -66,7 +66,7 @@ test.each([
   [{}, ['majorities', 'promising', 'accepting', 'reporting', 'choosing']],
   [{ concepts: ['chosen', 'knowing'] }, ['chosen', 'knowing']],
 ])('homework on the concepts of the ticket %j is assigned once, even after two presses', async (ticket, concepts) => {
-  const view = deskView({ agenda: agenda({}, [{ kind: 'ticket', minutes: 6, ...ticket }]) });
+  const view = dashboardView({ agenda: agenda({}, [{ kind: 'ticket', minutes: 6, ...ticket }]) });
   const { model, taught } = fakeModel(view);
   render(HomeworkOffer, { model, view, meeting: 1 });
   await press(/^Assign homework/);
@@ -81,7 +81,7 @@ test('the error from assigning a draft that no longer exists is cleared once new
   await press('Assign homework: Week 2');
   await waitFor(() => expect(withdrawal).toHaveBeenCalledOnce());
   const [[isDone]] = withdrawal.mock.calls;
-  expect([isDone(deskView()), isDone({ assignments: [{ assignment: 1 }] }), taught]).toEqual([false, true, []]);
+  expect([isDone(dashboardView()), isDone({ assignments: [{ assignment: 1 }] }), taught]).toEqual([false, true, []]);
 });
 
 test('a form that was closed reopens with its kind and title, until it is saved', async () => {
@@ -109,8 +109,8 @@ test('when a colleague has changed a homework draft, saving a second time stores
 });
 
 test('one press adds the five-week unit, whose third meeting starts at the march’s Multi-Paxos night', async () => {
-  const { model, taught } = fakeModel(deskView());
-  render(AddUnit, { model, view: deskView(), isSpare: true });
+  const { model, taught } = fakeModel(dashboardView());
+  render(AddUnit, { model, view: dashboardView(), isSpare: true });
   await press('Add the five-week unit');
   const { meetings, homework } = v.parse(materialSchema(ALL_PROTOCOLS, v.number()), taught[0].material);
   expect(meetings.map(({ protocol }) => protocol)).toEqual(['paxos', 'paxos', 'paxos', 'raft', 'two-phase-commit']);
@@ -119,8 +119,8 @@ test('one press adds the five-week unit, whose third meeting starts at the march
 });
 
 test('the five-week unit can start at a later week, and then adds only the remaining meetings and their homework', async () => {
-  const { model, taught } = fakeModel(deskView());
-  render(AddUnit, { model, view: deskView(), isSpare: true });
+  const { model, taught } = fakeModel(dashboardView());
+  render(AddUnit, { model, view: dashboardView(), isSpare: true });
   await fireEvent.change(screen.getByLabelText('Week to begin at'), { target: { value: '4' } });
   await press('Add the five-week unit');
   expect(taught[0].material).toMatchObject({
@@ -162,7 +162,7 @@ test('a new class asks for a passphrase, and says what going without one risks',
 test('a meeting’s wrap-up offers the homework draft for that meeting, and not another meeting’s', () => {
   const meetings = [1, 'next'].map((key) => ({ key, number: key === 1 ? 1 : null, topic: null, began: null }));
   const drafts = [{ title: 'Later', meeting: 'next' }, { title: 'Spare' }, { title: 'Today', meeting: 1 }];
-  const view = { ...deskView(), meetings, drafts: drafts.map((one, id) => ({ id, until: null, task, ...one })) };
+  const view = { ...dashboardView(), meetings, drafts: drafts.map((one, id) => ({ id, until: null, task, ...one })) };
   render(HomeworkOffer, { model: fakeModel(view).model, view, meeting: 1 });
   expect(screen.getByRole('button', { name: /^Assign/ }).getAttribute('aria-label')).toBe('Assign homework: Today');
 });

@@ -12,7 +12,7 @@ import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { conceptsOf } from '#shared/learning/questions/concepts.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
-import { deskView } from '../../support/dashboard.ts';
+import { dashboardView } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 
 const PROTOCOLS = OFFERED_PROTOCOLS.map(({ full }) => full.value);
@@ -30,7 +30,7 @@ function scriptsOf(meetings) {
   return meetings.map(({ protocol, steps }, i) => {
     const { outline, lecture } = protocolIn(PROTOCOLS, { protocol });
     const settings = { room: defaultSettings(outline), leftovers: 'bots' };
-    const view = deskView({ meetings, meeting: i + 1, settings, agenda: agenda({}, steps) });
+    const view = dashboardView({ meetings, meeting: i + 1, settings, agenda: agenda({}, steps) });
     const [arrival, wrapUp] = [steps[0], steps.at(-1)].map((step) => stepNotesOf(step, lecture, view)[0].builtIn.say());
     const { opening, takeaways } = lectureFor(lecture, view);
     return { arrival, wrapUp, opening: opening(), points: takeaways.map((words) => words()) };
@@ -103,7 +103,8 @@ test('the editor stores an exit ticket’s selected concepts, and omits the list
   const [missing, ...concepts] = conceptsOf(paxos.outline);
   const onchange = vi.fn();
   const step = { kind: 'ticket', minutes: 6, id: 't' };
-  const edit = (one) => render(StepFields, { view: deskView(), protocol: paxos, step: one, checked: false, onchange });
+  const edit = (one) =>
+    render(StepFields, { view: dashboardView(), protocol: paxos, step: one, checked: false, onchange });
   const box = () => screen.getAllByRole('checkbox').find(({ value }) => value === missing);
   edit(step);
   await fireEvent.click(box());

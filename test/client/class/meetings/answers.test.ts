@@ -10,7 +10,7 @@ import { withoutKey } from '#shared/class/model/questions.ts';
 import { generateQuestion } from '#shared/learning/questions/question.ts';
 import { cast } from '#client/protocols/paxos/words/cast.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { deskView } from '../../support/classes.ts';
+import { dashboardView } from '../../support/classes.ts';
 import { withPanels } from '../../support/step-panels.ts';
 
 afterEach(() => {
@@ -30,7 +30,7 @@ const students = ['Ada', 'Bo', 'Cy', 'Di', 'Ed'].map((name, i) => ({
 }));
 
 function show(Component, fields, replies, props = {}) {
-  const view = deskView([], { students, ...fields });
+  const view = dashboardView([], { students, ...fields });
   const request = vi.fn((name) => Promise.resolve({ ok: true, ...replies[name] }));
   const model = {
     view,

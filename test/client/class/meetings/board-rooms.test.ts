@@ -11,11 +11,11 @@ import RoomFull from '#client/class/meetings/rooms/RoomFull.svelte';
 import { setHiddenOnScreen } from '#client/class/base/hidden.svelte.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { settled } from '../../support/fake-socket.ts';
-import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from '../../support/board.ts';
+import { dashboardRoom, fakeClass, hostedRoom, type DashboardRoom } from '../../support/board.ts';
 import { playedNight } from '../../../support/played-night.ts';
 import { PLAYING } from '../../support/agenda.ts';
 
-let rooms: readonly DeskRoom[] = [];
+let rooms: readonly DashboardRoom[] = [];
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -30,7 +30,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-async function board(all: readonly DeskRoom[], rest: Partial<DashboardView> = {}, progress?: readonly []) {
+async function board(all: readonly DashboardRoom[], rest: Partial<DashboardView> = {}, progress?: readonly []) {
   rooms = all;
   const one = fakeClass(all, { agenda: PLAYING, ...rest });
   const onroom = vi.fn();
@@ -39,7 +39,7 @@ async function board(all: readonly DeskRoom[], rest: Partial<DashboardView> = {}
   return { ...one, onroom };
 }
 
-async function inFull(all: readonly DeskRoom[], opened: string, rest = {}) {
+async function inFull(all: readonly DashboardRoom[], opened: string, rest = {}) {
   rooms = all;
   const { model, view } = fakeClass(all, rest);
   const onlead = vi.fn();
@@ -58,7 +58,7 @@ const openMenu = () => fireEvent.click(button('More controls'));
 const SLIPPED = /made a mistake/;
 
 /** Takes up what a room was asked, as done. */
-async function done({ line }: DeskRoom, name: 'act' | 'arrange'): Promise<unknown> {
+async function done({ line }: DashboardRoom, name: 'act' | 'arrange'): Promise<unknown> {
   const { request, answer } = line.take(name);
   if (name === 'act') (answer as (reply: { ok: true; log: null }) => void)({ ok: true, log: null });
   else (answer as (reply: { ok: true }) => void)({ ok: true });
@@ -85,8 +85,8 @@ const student = (rest: Partial<StudentOfClass> = {}): StudentOfClass => ({
 
 describe('the dashboard’s room cards', () => {
   test('show each room’s status, and update within a second of a new event', async () => {
-    const one = await deskRoom('ROOM01', { people: { P1: {} } });
-    const two = await deskRoom('ROOM02', { phase: 'lobby' });
+    const one = await dashboardRoom('ROOM01', { people: { P1: {} } });
+    const two = await dashboardRoom('ROOM02', { phase: 'lobby' });
     await board([one, two]);
     expect(within(card(1)).getByText('Nothing chosen')).toBeTruthy();
     expect(within(card(2)).getByText('Not started')).toBeTruthy();
@@ -98,7 +98,7 @@ describe('the dashboard’s room cards', () => {
   });
 
   test('announce a chosen time, and show each general’s notebook', async () => {
-    const one = await deskRoom('ROOM01', { events: [accept] });
+    const one = await dashboardRoom('ROOM01', { events: [accept] });
     await board([one]);
     const vote = (seq: number, by: 'A1' | 'A2', re: string): GameEvent => ({
       seq,
@@ -135,7 +135,7 @@ describe('the dashboard’s room cards', () => {
       { seq: 6, at: 0, type: 'delivered', letter: 'A2', copy: 1 },
     ];
     const series = { number: 2, nextIn: null, ready: [] };
-    await board([await deskRoom('ROOM01', { events, people: { A2: {} }, rest: { series } })], {
+    await board([await dashboardRoom('ROOM01', { events, people: { A2: {} }, rest: { series } })], {
       students: [student()],
     });
     await vi.advanceTimersByTimeAsync(4200);
@@ -151,12 +151,12 @@ describe('the dashboard’s room cards', () => {
     [3, 0],
   ])('of %i rooms show %i tables of rounds', async (count, tables) => {
     const codes = ['ROOM01', 'ROOM02', 'ROOM03'].slice(0, count);
-    await board(await Promise.all(codes.map((code) => deskRoom(code, { events: [accept] }))));
+    await board(await Promise.all(codes.map((code) => dashboardRoom(code, { events: [accept] }))));
     expect(screen.queryAllByRole('table')).toHaveLength(tables);
   });
 
   test('have a table that follows the game, and obeys “Hide names” and “Hide outcomes”', async () => {
-    const one = await deskRoom('ROOM01', { people: { P1: {} } });
+    const one = await dashboardRoom('ROOM01', { people: { P1: {} } });
     await board([one]);
     one.line.send('log', { session: 'g-ROOM01', from: 0, events: [accept] });
     await one.line.flush();
@@ -171,16 +171,16 @@ describe('the dashboard’s room cards', () => {
   });
 
   test('are compact in a large class, with a count of those in trouble', async () => {
-    const all = [await deskRoom('ROOM01', { people: { A2: { here: false } } })];
-    for (let i = 10; i < 22; i += 1) all.push(await deskRoom(`ROOM${i}`));
+    const all = [await dashboardRoom('ROOM01', { people: { A2: { here: false } } })];
+    for (let i = 10; i < 22; i += 1) all.push(await dashboardRoom(`ROOM${i}`));
     await board(all, { students: [student({ is: 'away', awayFor: 20 })] });
     expect(within(card(1)).getByRole('img', { name: '1 needs help' })).toBeTruthy();
     expect(card(2).textContent).not.toMatch(/no promise|help/);
   });
 
   test('flag a room once a student has been offline for 15 seconds by the class’s count', async () => {
-    const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
-    await board([one, await deskRoom('ROOM02')], { students: [student({ is: 'away', awayFor: 13 })] });
+    const one = await dashboardRoom('ROOM01', { people: { A2: { here: false } } });
+    await board([one, await dashboardRoom('ROOM02')], { students: [student({ is: 'away', awayFor: 13 })] });
     expect(within(card(1)).getByText('general 2: NA2, away')).toBeTruthy();
     expect(screen.queryByText('1 needs help')).toBeNull();
     await vi.advanceTimersByTimeAsync(2000);
@@ -190,7 +190,7 @@ describe('the dashboard’s room cards', () => {
   });
 
   test('show no outcomes or mistakes after “Hide outcomes”, until “Show outcomes” is pressed', async () => {
-    const all = [await deskRoom('ROOM01', { events: [accept], people: { P1: {} } })];
+    const all = [await dashboardRoom('ROOM01', { events: [accept], people: { P1: {} } })];
     await board(all);
     await openMenu();
     await fireEvent.click(button('Hide outcomes'));
@@ -205,7 +205,7 @@ describe('the dashboard’s room cards', () => {
   });
 
   test('come with a “Seat them” button that seats latecomers in one press', async () => {
-    const { teach } = await board([await deskRoom('ROOM01')], { students: [student({ place: null })] });
+    const { teach } = await board([await dashboardRoom('ROOM01')], { students: [student({ place: null })] });
     await fireEvent.click(button('Seat them'));
     expect(teach).toHaveBeenCalledExactlyOnceWith({ type: 'seat', all: false });
   });
@@ -213,8 +213,8 @@ describe('the dashboard’s room cards', () => {
 
 describe('running rooms', () => {
   test('“Pause all” is sent only to rooms with a running game', async () => {
-    const one = await deskRoom('ROOM01');
-    const two = await deskRoom('ROOM02', { phase: 'lobby' });
+    const one = await dashboardRoom('ROOM01');
+    const two = await dashboardRoom('ROOM02', { phase: 'lobby' });
     await board([one, two]);
     await fireEvent.click(button('Pause all'));
     expect(await done(one, 'act')).toEqual({ type: 'pause' });
@@ -222,7 +222,7 @@ describe('running rooms', () => {
   });
 
   test('paused rooms can be resumed while another runs', async () => {
-    const all = [await deskRoom('ROOM01'), await deskRoom('ROOM02', { running: false })] as const;
+    const all = [await dashboardRoom('ROOM01'), await dashboardRoom('ROOM02', { running: false })] as const;
     await board(all);
     await fireEvent.click(button('Resume all'));
     expect(all[0].line.asked).toEqual([]);
@@ -230,8 +230,8 @@ describe('running rooms', () => {
   });
 
   test('the speed is set in every room, and a refusal names its room', async () => {
-    const one = await deskRoom('ROOM01');
-    const two = await deskRoom('ROOM02');
+    const one = await dashboardRoom('ROOM01');
+    const two = await dashboardRoom('ROOM02');
     await board([one, two]);
     await openMenu();
     const offered = () => screen.getAllByRole('option').map((option) => option.textContent.trim());
@@ -247,14 +247,14 @@ describe('running rooms', () => {
   });
 
   test('during missions, the menu offers “Pause all”, but neither “End now” nor “Last orders”', async () => {
-    await board([await deskRoom('ROOM01')], {}, []);
+    await board([await dashboardRoom('ROOM01')], {}, []);
     await openMenu();
     expect(button('Pause all')).toBeTruthy();
     expect(screen.queryByRole('button', { name: /End now|Last orders/ })).toBeNull();
   });
 
   test('“End now” ends the games only after a confirmation', async () => {
-    const one = await deskRoom('ROOM01');
+    const one = await dashboardRoom('ROOM01');
     await board([one]);
     await openMenu();
     await fireEvent.click(button('End now'));
@@ -264,8 +264,8 @@ describe('running rooms', () => {
   });
 
   test('“Last orders” starts each room’s final countdown with its own time limit, and skips rooms already counting', async () => {
-    const quick = await deskRoom('ROOM01', { rest: { settings: { ...ROOM_DEFAULTS, dawn: 30_000 } } });
-    const slow = await deskRoom('ROOM02', { events: [{ seq: 1, at: 0, type: 'dawn', ends: 60_000 }] });
+    const quick = await dashboardRoom('ROOM01', { rest: { settings: { ...ROOM_DEFAULTS, dawn: 30_000 } } });
+    const slow = await dashboardRoom('ROOM02', { events: [{ seq: 1, at: 0, type: 'dawn', ends: 60_000 }] });
     await board([quick, slow]);
     await openMenu();
     await fireEvent.click(button('Last orders'));
@@ -276,7 +276,7 @@ describe('running rooms', () => {
 
 describe('a room’s detail view', () => {
   test('leads to the next room, and after Escape its card has the focus', async () => {
-    const all = [await deskRoom('ROOM01', { events: [accept] }), await deskRoom('ROOM02')];
+    const all = [await dashboardRoom('ROOM01', { events: [accept] }), await dashboardRoom('ROOM02')];
     await inFull(all, 'ROOM02');
     expect(document.activeElement).toBe(button('All rooms'));
     expect(screen.getByText('Times that can still be chosen')).toBeTruthy();
@@ -289,7 +289,7 @@ describe('a room’s detail view', () => {
   });
 
   test('says who did what wrong, and shows a raid until it ends', async () => {
-    const one = await deskRoom('ROOM01', {
+    const one = await dashboardRoom('ROOM01', {
       people: { P1: {} },
       events: [accept, { seq: 2, at: 0, type: 'crashed', seat: 'A1' }],
     });
@@ -313,7 +313,7 @@ describe('a room’s detail view', () => {
     ['over', {}],
   ])('names nobody while names are hidden, in the phase %s', async (phase, rest) => {
     const people = { P1: {}, A1: { here: false }, A2: { program: true }, A3: { bot: true } };
-    const one = await deskRoom('ROOM01', { phase, people, events: [accept], rest });
+    const one = await dashboardRoom('ROOM01', { phase, people, events: [accept], rest });
     const place = { room: 'ROOM01', seat: 'P1', role: 'player' };
     await inFull([one], 'ROOM01', { students: [{ student: 's1', name: 'NP1', place, is: 'here' }] });
     expect(document.body.innerHTML).toContain('NP1');
@@ -325,8 +325,8 @@ describe('a room’s detail view', () => {
   });
 
   test('has its own pause and speed', async () => {
-    const one = await deskRoom('ROOM01');
-    const two = await deskRoom('ROOM02');
+    const one = await dashboardRoom('ROOM01');
+    const two = await dashboardRoom('ROOM02');
     await inFull([one, two], 'ROOM02');
     await setSpeed('0.5');
     expect(await done(two, 'arrange')).toEqual({ type: 'speed', speed: 0.5 });
@@ -350,7 +350,7 @@ describe('a room whose game is over', () => {
   const over = { phase: 'over', running: false, events: [accept, walking, { seq: 3, at: 9, type: 'ended' }] } as const;
 
   test('its detail view has no controls for messengers or the clock, and offers the debrief', async () => {
-    const one = await deskRoom('ROOM01', {
+    const one = await dashboardRoom('ROOM01', {
       ...over,
       rest: { record: true, you: { ...hostedRoom('ROOM01', {}).you, host: true } },
     });
@@ -371,7 +371,7 @@ describe('a room whose game is over', () => {
   });
 
   test('its card shows “Finished”, and marks who made a mistake', async () => {
-    await board([await deskRoom('ROOM01', { ...over, people: { P1: {} } })]);
+    await board([await dashboardRoom('ROOM01', { ...over, people: { P1: {} } })]);
     expect(within(card(1)).getByText('Finished')).toBeTruthy();
     expect(within(card(1)).getByText(SLIPPED)).toBeTruthy();
   });
@@ -381,7 +381,7 @@ test('on the march, a room’s card names the fort where agreement broke, and it
   const night = playedNight('road', { forgetful: true });
   const events = night.lines.slice(1, -1).map((line) => JSON.parse(line));
   const game = { ...hostedRoom('ROOM01', {}).game, header: night.views.P1.header };
-  const all = [await deskRoom('ROOM01', { events, rest: { game } })];
+  const all = [await dashboardRoom('ROOM01', { events, rest: { game } })];
   await board(all);
   const [fort] = within(card(1)).getAllByRole('img', { name: /split/ })[0].getAttribute('aria-label').match(/^\w+/);
   expect(card(1).textContent).toMatch(new RegExp(`forts in a row.*Agreement broke at ${fort}`, 's'));

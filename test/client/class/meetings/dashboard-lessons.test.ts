@@ -6,7 +6,7 @@ import ClassLessons from '#client/class/meetings/lessons/ClassLessons.svelte';
 import { lessonTitleById } from '#client/class/meetings/lessons/lesson-choices.ts';
 import { writeJson } from '#client/learning/lessons/json-text.ts';
 import { ownLessons } from '#client/learning/lessons/own-lessons.svelte.ts';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { settled } from '../../support/fake-socket.ts';
 
 const OWN = { ...crossingLesson, id: 'our-own', title: { en: 'Our own', zh: '我们的一课' } };
@@ -21,11 +21,11 @@ const press = async (name: string) => {
   await settled();
 };
 
-async function opened(view = deskView()) {
-  const desk = fakeModel(view);
-  render(ClassLessons, { model: desk.model, view });
+async function opened(view = dashboardView()) {
+  const dashboard = fakeModel(view);
+  render(ClassLessons, { model: dashboard.model, view });
   await settled();
-  return desk;
+  return dashboard;
 }
 
 describe('the lessons of a class', () => {
@@ -40,7 +40,7 @@ describe('the lessons of a class', () => {
   });
 
   test('a lesson is deleted from the class only after a confirmation', async () => {
-    const { taught } = await opened(deskView({ lessons: [{ id: OWN.id, title: OWN.title }] }));
+    const { taught } = await opened(dashboardView({ lessons: [{ id: OWN.id, title: OWN.title }] }));
     await press('Delete: Our own');
     expect(taught).toEqual([]);
     await press('Yes, delete permanently');

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import AgendaBar from '#client/class/meetings/agenda/AgendaBar.svelte';
 import { firstDebriefCursor } from '#client/platform/net/debrief-follow.svelte.ts';
 import { AGENDAS, SLIDES, type AgendaView, type MeetingStep } from '#shared/class/model/agenda.ts';
-import { deskView, fakeModel, ROOM } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel, ROOM } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 
 beforeEach(() => vi.useFakeTimers());
@@ -15,7 +15,7 @@ afterEach(() => {
 const MISSIONS = { at: 3, games: 'on', gamesAt: 3 } as const;
 
 function barAt(position: Partial<AgendaView>, steps: readonly MeetingStep[] = AGENDAS[50], phase = 'playing') {
-  const view = deskView({ agenda: agenda(position, steps) });
+  const view = dashboardView({ agenda: agenda(position, steps) });
   const { model, taught } = fakeModel(view);
   Object.assign(model, { rooms: new Map([[ROOM, { view: { phase } }]]) });
   const props = { model, view, onnext: vi.fn() };

@@ -1,7 +1,7 @@
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import type { StudentOfClass } from '#shared/wire/class-view.ts';
-import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from '../../support/board.ts';
+import { dashboardRoom, fakeClass, hostedRoom, type DashboardRoom } from '../../support/board.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { render, cleanup, fireEvent, screen, within } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -14,7 +14,7 @@ import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import StudentWork from '#client/class/marks/standings/StudentWork.svelte';
 import { provideWorkDialog } from '#client/class/meetings/rooms/work-dialog.ts';
 
-let rooms: readonly DeskRoom[] = [];
+let rooms: readonly DashboardRoom[] = [];
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -62,7 +62,7 @@ const LETTER: readonly GameEvent[] = [
   { seq: 2, at: 0, type: 'delivered', letter: 'L1', copy: 1 },
 ];
 
-async function board(all: readonly DeskRoom[], students: readonly StudentOfClass[]) {
+async function board(all: readonly DashboardRoom[], students: readonly StudentOfClass[]) {
   rooms = all;
   const one = fakeClass(all, { students });
   const header = headerFor('help', {}, { id: all[0].model.view.game.header.id, battle: true, wishes: { P1: '11:30' } });
@@ -79,7 +79,7 @@ async function board(all: readonly DeskRoom[], students: readonly StudentOfClass
 
 test('the help list is empty while no student is overdue', async () => {
   await board(
-    [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })],
+    [await dashboardRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })],
     // Cy waits for a seat, and so needs something.
     [student('Ada', 'ROOM01', 'A2'), student('Bo', 'ROOM01', 'P1'), student('Cy', '', 'P1', { place: null })],
   );
@@ -88,7 +88,7 @@ test('the help list is empty while no student is overdue', async () => {
 
 test('a help list entry opens a read-only view of the student’s seat, and a hint sends only the text shown', async () => {
   const { request } = await board(
-    [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} }, rest: BATTLE })],
+    [await dashboardRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} }, rest: BATTLE })],
     [student('Ada', 'ROOM01', 'A2')],
   );
   await vi.advanceTimersByTimeAsync(41_200);
@@ -128,7 +128,7 @@ test('a help list entry opens a read-only view of the student’s seat, and a hi
 test('a general whose letter is held isn’t listed as stuck, and their seat shows that it hasn’t arrived', async () => {
   const held = { seq: 2, at: 0, type: 'departed', letter: 'L1', copy: 1, due: null, fate: 'arrive', until: null };
   await board(
-    [await deskRoom('ROOM01', { events: [LETTER[0], held], people: { A2: {} }, rest: BATTLE })],
+    [await dashboardRoom('ROOM01', { events: [LETTER[0], held], people: { A2: {} }, rest: BATTLE })],
     [student('Ada', 'ROOM01', 'A2')],
   );
   await vi.advanceTimersByTimeAsync(120_000);
@@ -146,7 +146,7 @@ test('the instructor’s view of an officer’s seat offers that officer’s own
     { seq: 4, at: 0, type: 'delivered', letter: 'L2', copy: 1 },
   ];
   await board(
-    [await deskRoom('ROOM01', { events, people: { P1: {} }, rest: BATTLE })],
+    [await dashboardRoom('ROOM01', { events, people: { P1: {} }, rest: BATTLE })],
     [student('Bo', 'ROOM01', 'P1')],
   );
   await fireEvent.click(button(/^officer 1: NP1/));
@@ -154,7 +154,7 @@ test('the instructor’s view of an officer’s seat offers that officer’s own
 });
 
 test('a student who moves and then stops is listed as stuck, and the help list doesn’t reorder while hovered', async () => {
-  const one = await deskRoom('ROOM01', { people: { P1: {}, A2: { here: false } }, rest: BATTLE });
+  const one = await dashboardRoom('ROOM01', { people: { P1: {}, A2: { here: false } }, rest: BATTLE });
   await board([one], [student('Ada', 'ROOM01', 'A2', { is: 'away', awayFor: 20 }), student('Bo', 'ROOM01', 'P1')]);
   const region = screen.getByRole('region', { name: 'Go and see' });
   await fireEvent.pointerEnter(region);
@@ -169,7 +169,7 @@ test('a student who moves and then stops is listed as stuck, and the help list d
 
 test('hidden names and outcomes stay out of the cards and the list', async () => {
   await board(
-    [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })],
+    [await dashboardRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })],
     [student('Ada', 'ROOM01', 'A2'), student('Cy', '', 'P1', { place: null, is: 'away' })],
   );
   await vi.advanceTimersByTimeAsync(61_000);
@@ -183,7 +183,7 @@ test('hidden names and outcomes stay out of the cards and the list', async () =>
 });
 
 test('a bot takes the seat of whoever is away', async () => {
-  const one = await deskRoom('ROOM01', { events: LETTER, people: { A2: { here: false } } });
+  const one = await dashboardRoom('ROOM01', { events: LETTER, people: { A2: { here: false } } });
   await board([one], [student('Ada', 'ROOM01', 'A2', { is: 'away', awayFor: 130 })]);
   expect(screen.getByText('Is offline, and other players are waiting.')).toBeTruthy();
   await visit('Ada');
@@ -207,7 +207,7 @@ test.each([
     const rest = { mission: { number: 2, finished: false, nextIn: null } };
     const place = { room: 'ROOM01', seat: 'A2', role: 'partner' } as const;
     await board(
-      [await deskRoom('ROOM01', { ...shape, people, rest })],
+      [await dashboardRoom('ROOM01', { ...shape, people, rest })],
       [
         student('Ada', 'ROOM01', 'P1', { is: 'away', awayFor: 6 }),
         student('Bo', 'ROOM01', 'A2'),
@@ -224,8 +224,8 @@ test.each([
 );
 
 test('the help list shows eight students, and the rest on request', async () => {
-  const all: DeskRoom[] = [];
-  for (let i = 1; i <= 5; i += 1) all.push(await deskRoom(`ROOM0${i}`, { people: { P1: {}, P2: {} } }));
+  const all: DashboardRoom[] = [];
+  for (let i = 1; i <= 5; i += 1) all.push(await dashboardRoom(`ROOM0${i}`, { people: { P1: {}, P2: {} } }));
   await board(
     all,
     all.flatMap(({ code }) => (['P1', 'P2'] as const).map((seat) => student(`${code} ${seat}`, code, seat))),
@@ -253,7 +253,7 @@ const weak = (weakness: number) => ({
 
 test('the help list puts students who hold up a room first, then the weakest present, with reasons', async () => {
   await board(
-    [await deskRoom('ROOM01', { events: LETTER, people: { A2: {} } })],
+    [await dashboardRoom('ROOM01', { events: LETTER, people: { A2: {} } })],
     [
       student('Ada', 'ROOM01', 'A2'),
       ...[40, 70, 30, 50].map((n) => student(`W${n}`, 'ROOM01', 'A1', weak(n))),
@@ -273,7 +273,7 @@ test('the help list puts students who hold up a room first, then the weakest pre
 
 test('the help list puts a student who failed the exit ticket before other struggling students', async () => {
   const struggle = { ...weak(10).struggle, failedTicket: { right: 1, answered: 7, size: 9 } };
-  await board(await Promise.all([1, 2, 3, 4].map((n) => deskRoom(`ROOM0${n}`))), [
+  await board(await Promise.all([1, 2, 3, 4].map((n) => dashboardRoom(`ROOM0${n}`))), [
     student('Ada', 'ROOM01', 'A1', weak(70)),
     student('Bo', 'ROOM01', 'A2', { struggle }),
   ]);
@@ -286,7 +286,7 @@ test('a mistake is described once, by what the student did and not by the rule',
   const events = [{ ...LETTER[0], letter: { id: 'L1', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' } }];
   const struggle = { ...weak(50).struggle, rule: 'O1' };
   await board(
-    [await deskRoom('ROOM01', { events, people: { P1: {} } })],
+    [await dashboardRoom('ROOM01', { events, people: { P1: {} } })],
     [student('Ada', 'ROOM01', 'P1', { struggle })],
   );
   expect(screen.getAllByText(/^Proposing #1\s06:00 without asking for promises/)).toHaveLength(1);
@@ -317,7 +317,7 @@ const BROKEN_PROMISE = [
 
 test('a student’s dialog gives their mistake with its numbers and marks its cell, unless outcomes are hidden', async () => {
   await board(
-    [await deskRoom('ROOM01', { events: BROKEN_PROMISE, people: { A2: {} }, rest: BATTLE })],
+    [await dashboardRoom('ROOM01', { events: BROKEN_PROMISE, people: { A2: {} }, rest: BATTLE })],
     [student('Bo', 'ROOM01', 'A2')],
   );
   await visit('Bo');
@@ -333,7 +333,7 @@ test('a student’s dialog gives their mistake with its numbers and marks its ce
 test('“Next student” reaches everyone who needs help, and carries no typed hint over', async () => {
   const codes = ['ROOM01', 'ROOM02', 'ROOM03'];
   await board(
-    await Promise.all(codes.map((code) => deskRoom(code, { events: BROKEN_PROMISE, people: { A2: {} } }))),
+    await Promise.all(codes.map((code) => dashboardRoom(code, { events: BROKEN_PROMISE, people: { A2: {} } }))),
     ['Ada', 'Bo', 'Cy'].map((name, i) => student(name, codes[i], 'A2')),
   );
   await visit('Ada');
@@ -355,7 +355,7 @@ test('an officer whom the lesson gives nothing to do is not listed as needing he
   const stage = { P2: { then: 'rest' }, P3: { then: 'rest' } } as const;
   const settings = { ...ROOM_DEFAULTS, stage };
   await board(
-    [await deskRoom('ROOM01', { people: { P1: {}, P2: {}, P3: {} }, rest: { settings } })],
+    [await dashboardRoom('ROOM01', { people: { P1: {}, P2: {}, P3: {} }, rest: { settings } })],
     (['P1', 'P2', 'P3'] as const).map((seat) => student(seat, 'ROOM01', seat)),
   );
   await vi.advanceTimersByTimeAsync(120_000);
@@ -363,7 +363,7 @@ test('an officer whom the lesson gives nothing to do is not listed as needing he
 });
 
 test('the list of students says what each is doing, and can show only those who need help', async () => {
-  rooms = [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })];
+  rooms = [await dashboardRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })];
   const students = [
     student('Bo', 'ROOM01', 'P1'),
     student('Zoe', 'ROOM01', 'A2'),
@@ -382,7 +382,7 @@ test('the list of students says what each is doing, and can show only those who 
 });
 
 test('a student’s offline timer is reset when they reconnect', async () => {
-  const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
+  const one = await dashboardRoom('ROOM01', { people: { A2: { here: false } } });
   await board([one], [student('Ada', 'ROOM01', 'A2')]);
   await vi.advanceTimersByTimeAsync(121_000);
   expect(entry('Ada').textContent).toContain('Offline 2:0');
@@ -397,7 +397,7 @@ test('a student’s offline timer is reset when they reconnect', async () => {
 test('an earlier mistake leads to the student’s work, and “Dealt with” sends how far their game has got', async () => {
   const mistake = { rule: 'G3', concept: 'accepting', side: 'yes' };
   const { request, teach } = await board(
-    [await deskRoom('ROOM01', { events: LETTER, people: { A2: {} }, rest: BATTLE })],
+    [await dashboardRoom('ROOM01', { events: LETTER, people: { A2: {} }, rest: BATTLE })],
     [student('Ada', 'ROOM01', 'A2', { record: 'r1', mistake })],
   );
   expect(entry('Ada').textContent).toMatch(/Mistake\s*Earlier:/);
@@ -423,7 +423,7 @@ test('a failed exit ticket is shown in place of an earlier mistake', async () =>
     failedTicket,
   };
   await board(
-    [await deskRoom('ROOM01', { rest: BATTLE })],
+    [await dashboardRoom('ROOM01', { rest: BATTLE })],
     [student('Eli', '', 'A1', { place: null, mistake, struggle })],
   );
   expect(entry('Eli').textContent).toMatch(/1 of 5/);
@@ -432,6 +432,6 @@ test('a failed exit ticket is shown in place of an earlier mistake', async () =>
 test('with 400 students who all need help, the list has eight entries and begins with a raised hand', async () => {
   const mistake = { rule: 'G3', concept: 'accepting', side: 'yes' };
   const students = Array.from({ length: 400 }, (_, i) => student(`S${i}`, '', 'A1', { place: null, mistake }));
-  await board([await deskRoom('ROOM01', { rest: BATTLE })], students.with(399, { ...students[399], hand: 1 }));
+  await board([await dashboardRoom('ROOM01', { rest: BATTLE })], students.with(399, { ...students[399], hand: 1 }));
   expect([listedNames().length, listedNames()[0]]).toEqual([8, 'S399']);
 });

@@ -9,7 +9,7 @@ import CommitPicture from '#client/protocols/two-phase-commit/class/SlidePicture
 import { lecture as commitLecture } from '#client/protocols/two-phase-commit/class/lecture.ts';
 import { attendanceOf, rollOf } from '#client/ui/words/identities.ts';
 import { AGENDAS, SLIDES, type MeetingStep } from '#shared/class/model/agenda.ts';
-import { deskView, fakeModel, student } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel, student } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 
 afterEach(() => {
@@ -18,7 +18,7 @@ afterEach(() => {
 });
 
 const viewAt = (at: number, slide = 0, steps: readonly MeetingStep[] = AGENDAS[50]) =>
-  deskView({ agenda: agenda({ at, slide }, steps) });
+  dashboardView({ agenda: agenda({ at, slide }, steps) });
 
 function teachAt(at: number, slide = 0, steps: readonly MeetingStep[] = AGENDAS[50]) {
   const view = viewAt(at, slide, steps);

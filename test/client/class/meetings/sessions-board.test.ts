@@ -13,7 +13,7 @@ import {
   asked,
   begin,
   button,
-  desk,
+  dashboard,
   end,
   events,
   header,
@@ -38,7 +38,7 @@ describe('a finished game in the list', () => {
 
   test('shows its result, and its debrief begins at its turning point', async () => {
     const onlead = vi.fn();
-    openLeading(desk({ played: [game] }), onlead);
+    openLeading(dashboard({ played: [game] }), onlead);
     await answerAll();
     screen.getByText(/^Consensus reached: \d\d:\d\d/);
     screen.getByText('goal reached');
@@ -47,7 +47,7 @@ describe('a finished game in the list', () => {
   });
 
   test('says how often the referee stepped in, although no mistake got through', async () => {
-    open(desk({ played: [game] }));
+    open(dashboard({ played: [game] }));
     const ann = { student: 's1', stopped: 3 };
     const bo = { student: 's2', stopped: 2 };
     await answerAll(undefined, { g1: [ann, ann, bo, { student: 's3' }] });
@@ -56,7 +56,7 @@ describe('a finished game in the list', () => {
   });
 
   test('says that its goal was missed, whatever the verdict', async () => {
-    open(desk({ played: [{ ...game, lesson: 'duel' }] }));
+    open(dashboard({ played: [{ ...game, lesson: 'duel' }] }));
     await answerAll();
     screen.getByText('goal missed');
   });
@@ -64,7 +64,7 @@ describe('a finished game in the list', () => {
   test('is labelled with its meeting or homework, by which the list and its download can be filtered', async () => {
     const closed = { ...game, room: 'ZZZ222' };
     const all = [closed, { ...closed, session: 'g2', assignment: 3 }, { ...game, session: 'g3', meeting: 2 }];
-    open(desk({ played: all }));
+    open(dashboard({ played: all }));
     await answerAll();
     const names = () => rows().map(({ textContent }) => textContent);
     expect(names()).toEqual(['Meeting 2, room 1', 'Homework 3, room ZZZ 222', 'Meeting 1, room ZZZ 222']);
@@ -78,23 +78,23 @@ describe('a finished game in the list', () => {
 
 describe('the list of games', () => {
   test('shows “No finished games yet” and no download while it is empty', () => {
-    open(desk());
+    open(dashboard());
     expect(screen.getByText(/^No finished games yet/)).toBeTruthy();
     expect(screen.queryByRole('button', { name: /ZIP/ })).toBeNull();
   });
 
   test('fetches the newest game first, one at a time, and each only once', async () => {
-    const { rerender } = open(desk({ played: played(3) }));
+    const { rerender } = open(dashboard({ played: played(3) }));
     await settled();
     expect(asked.map(({ name, request }) => [name, sessionIn(request)])).toEqual([['session', 'g3']]);
     await answerAll();
-    await rerender({ view: desk({ played: played(3), locked: true }) });
+    await rerender({ view: dashboard({ played: played(3), locked: true }) });
     await settled();
     expect(asked).toEqual([]);
   });
 
   test('shows when each game was played, in the language of the page', async () => {
-    open(desk({ played: played(1).map((game) => ({ ...game, at: MORNING.begun })) }));
+    open(dashboard({ played: played(1).map((game) => ({ ...game, at: MORNING.begun })) }));
     await answerAll();
     screen.getByText('Mar 9, 2026, 10:03 AM');
     language.choose('zh');
@@ -103,7 +103,7 @@ describe('the list of games', () => {
   });
 
   test('fetches older games when “Show earlier games” is pressed', async () => {
-    open(desk({ played: played(14) }));
+    open(dashboard({ played: played(14) }));
     await answerAll();
     expect(rows()).toHaveLength(12);
     await press('Show earlier games (2)');
@@ -113,7 +113,7 @@ describe('the list of games', () => {
   });
 
   test('a game in progress is not fetched, and can’t be saved or deleted', async () => {
-    open(desk({ played: played(2) }), roomView({ session: 'g2' }));
+    open(dashboard({ played: played(2) }), roomView({ session: 'g2' }));
     await answerAll(({ request }) => {
       expect(sessionIn(request)).toBe('g1');
       return judged('g1');
@@ -125,7 +125,7 @@ describe('the list of games', () => {
 
   test('a game without a verdict is fetched five times, and then only on “Try again”', async () => {
     vi.useFakeTimers();
-    open(desk({ played: played(1) }));
+    open(dashboard({ played: played(1) }));
     await settled();
     for (let i = 0; i < 5; i += 1) {
       expect(asked, `try ${i + 1}`).toHaveLength(1);
@@ -143,7 +143,7 @@ describe('the list of games', () => {
 
   test('a rate-limited fetch is retried after the given delay, and any other failure offers “Try again”', async () => {
     vi.useFakeTimers();
-    open(desk({ played: played(1) }));
+    open(dashboard({ played: played(1) }));
     await settled();
     asked.splice(0)[0]?.answer(refused('too-fast', { seconds: 7 }));
     await vi.advanceTimersByTimeAsync(6900);
@@ -159,7 +159,7 @@ describe('the list of games', () => {
 
 describe('saving', () => {
   test('one game downloads as its unchanged record, and as a CSV of its moves', async () => {
-    open(desk({ played: played(1) }));
+    open(dashboard({ played: played(1) }));
     await answerAll();
     await press(/^Record: /);
     await press(/^Moves \(CSV\): /);
@@ -168,7 +168,7 @@ describe('saving', () => {
   });
 
   test('the ZIP includes games not yet listed, shows its progress, and names those that failed to load', async () => {
-    open(desk({ played: played(14) }));
+    open(dashboard({ played: played(14) }));
     await answerAll();
     await press('Everything (ZIP)');
     await settled();
@@ -190,7 +190,7 @@ describe('saving', () => {
       .map((line) => `${JSON.stringify(line)}\n`)
       .join('');
     // Its room is closed, and so the page holds none.
-    open(desk({ played: played(1), rooms: [] }));
+    open(dashboard({ played: played(1), rooms: [] }));
     const game = () => ({ ...judged('g1'), text, players: { m2: 's7' } });
     await answerAll(game);
     const box = screen.getByRole<HTMLInputElement>('checkbox', {
@@ -215,7 +215,7 @@ describe('saving', () => {
 
 test('the ZIP button is translated into Chinese', async () => {
   language.choose('zh');
-  open(desk({ played: played(1), students: [student('s1', 'Ada')] }));
+  open(dashboard({ played: played(1), students: [student('s1', 'Ada')] }));
   await answerAll();
   expect(button('全部（ZIP）')).toBeTruthy();
 });

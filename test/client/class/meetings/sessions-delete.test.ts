@@ -8,7 +8,7 @@ import {
   asked,
   begin,
   button,
-  desk,
+  dashboard,
   end,
   judged,
   open,
@@ -25,7 +25,7 @@ describe('how long games are kept', () => {
   test('an expired game is counted as deleted, and is neither fetched nor exported', async () => {
     const [one, two] = played(2);
     if (one === undefined || two === undefined) throw new Error('no game');
-    open(desk({ played: [{ ...one, gone: true }, two] }));
+    open(dashboard({ played: [{ ...one, gone: true }, two] }));
     await answerAll(({ request }) => {
       expect(sessionIn(request)).toBe('g2');
       return judged('g2');
@@ -40,7 +40,7 @@ describe('how long games are kept', () => {
 
 describe('deleting', () => {
   test('a game is deleted only after a confirmation, which a double click doesn’t give and a blur cancels', async () => {
-    open(desk({ played: played(2) }));
+    open(dashboard({ played: played(2) }));
     await answerAll();
     await press('Delete: Meeting 2, room 1');
     await fireEvent.click(button('Yes, delete permanently'), { detail: 2 });
@@ -54,7 +54,7 @@ describe('deleting', () => {
   });
 
   test('“Delete all” deletes finished games one by one, and names any that it couldn’t delete', async () => {
-    const { rerender } = open(desk({ played: played(4) }), roomView({ session: 'g4' }));
+    const { rerender } = open(dashboard({ played: played(4) }), roomView({ session: 'g4' }));
     await answerAll();
     await press('Delete all');
     await press('Yes, permanently delete all 3 games');
@@ -65,12 +65,12 @@ describe('deleting', () => {
     });
     expect(order).toEqual(['deleteSession g3', 'deleteSession g2', 'deleteSession g1']);
     expect(screen.getByRole('alert').textContent).toBe('Couldn’t delete Meeting 2, room 1.');
-    await rerender({ view: desk() });
+    await rerender({ view: dashboard() });
     expect(statuses()).toContain('Deleted 2 games.');
   });
 
   test('a failed deletion shows an error', async () => {
-    open(desk({ played: played(1) }));
+    open(dashboard({ played: played(1) }));
     await answerAll();
     await press(/^Delete: /);
     await press('Yes, delete permanently');

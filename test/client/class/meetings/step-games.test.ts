@@ -2,29 +2,29 @@
 import { paxos } from '../../support/class-protocols.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import Missions from '#client/class/meetings/steps/missions.svelte';
+import Nights from '#client/class/meetings/steps/missions.svelte';
 import PlayEditor from '#client/class/meetings/steps/PlayEditor.svelte';
 import Play from '#client/class/meetings/steps/play.svelte';
 import { stepViewsOf } from '#client/class/meetings/steps/table.ts';
 import type { GamesStatus, PlayStep } from '#shared/class/model/agenda.ts';
-import { deskRoom, fakeClass, type DeskRoom } from '../../support/board.ts';
+import { dashboardRoom, fakeClass, type DashboardRoom } from '../../support/board.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { agenda } from '../../support/agenda.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 
-let rooms: readonly DeskRoom[] = [];
+let rooms: readonly DashboardRoom[] = [];
 afterEach(() => {
   cleanup();
   for (const { model } of rooms) model.close();
 });
 
 const PLAY = { kind: 'play', minutes: 10, lesson: null } as const;
-const MISSIONS = { kind: 'missions', minutes: 10 } as const;
+const NIGHTS = { kind: 'missions', minutes: 10 } as const;
 const AGAIN = { type: 'go', from: 3, to: 3 };
 const button = (name: string) => screen.queryByRole('button', { name });
 
 async function classWith(games: GamesStatus, ...phases: readonly ('playing' | 'over')[]) {
-  rooms = await Promise.all(phases.map((phase, i) => deskRoom(`ROOM0${i}`, { phase })));
+  rooms = await Promise.all(phases.map((phase, i) => dashboardRoom(`ROOM0${i}`, { phase })));
   const { model, view, teach } = fakeClass(rooms, { agenda: agenda({ at: 3, elapsed: 0, games }) });
   return { at: { model, view, protocol: paxos }, teach, onroom: vi.fn() };
 }
@@ -44,7 +44,7 @@ describe('the dashboard', () => {
 
   test('says that a step is finished, and offers “Play on”', async () => {
     const { at, teach, onroom } = await classWith('none', 'over');
-    render(Missions, { ...at, step: MISSIONS, onroom });
+    render(Nights, { ...at, step: NIGHTS, onroom });
     expect(screen.getByText(/This step is finished/)).toBeTruthy();
     await fireEvent.click(button('Play on'));
     expect(teach).toHaveBeenCalledExactlyOnceWith({ ...AGAIN, preview: true });
@@ -58,7 +58,7 @@ describe('the dashboard', () => {
   });
 });
 
-test.each([PLAY, MISSIONS])('leaving a $kind step warns only while its games are under way', async (step) => {
+test.each([PLAY, NIGHTS])('leaving a $kind step warns only while its games are under way', async (step) => {
   const { nextWarning, backWarning } = stepViewsOf(step);
   const running = { ...(await classWith('on', 'playing')).at, step };
   expect(nextWarning(running)).toContain('for good');

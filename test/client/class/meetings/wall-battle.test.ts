@@ -5,7 +5,7 @@ import WallBattles from '#client/class/meetings/steps/WallBattles.svelte';
 import { instructorReviewOf } from '#client/class/meetings/rooms/review.ts';
 import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { scene } from '../../../shared/protocols/paxos/table/games.ts';
-import { deskRoom, fakeClass } from '../../support/board.ts';
+import { dashboardRoom, fakeClass } from '../../support/board.ts';
 import { paxos } from '../../support/class-protocols.ts';
 import { student } from '../../support/dashboard.ts';
 import { PLAYING } from '../../support/agenda.ts';
@@ -49,7 +49,10 @@ test.each(['06:00', '07:00'])('the projector shows no result for a battle that s
 
 async function wall(count, agenda = {}) {
   const series = { number: 5, nextIn: null, ready: [], score: { blue: 3, red: 1 } };
-  const room = await deskRoom('ROOM0', { people: { P1: {} }, rest: { series, set: { trick: 'delay', battles: [] } } });
+  const room = await dashboardRoom('ROOM0', {
+    people: { P1: {} },
+    rest: { series, set: { trick: 'delay', battles: [] } },
+  });
   const all = Array.from({ length: count }, (_, i) => ({ ...room, code: `ROOM${i}` }));
   const students = all.map(({ code }) => student(code, 'Ann', { room: code, seat: 'P1', role: 'player' }));
   const { model, view } = fakeClass(all, {

@@ -4,12 +4,12 @@ import { paxos } from '../../support/class-protocols.ts';
 import { cleanup, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import WallGame from '#client/class/meetings/steps/WallGame.svelte';
-import { deskRoom, fakeClass, type DeskRoom } from '../../support/board.ts';
-import { deskView, student } from '../../support/dashboard.ts';
+import { dashboardRoom, fakeClass, type DashboardRoom } from '../../support/board.ts';
+import { dashboardView, student } from '../../support/dashboard.ts';
 import { PLAYING } from '../../support/agenda.ts';
 import { withPanels } from '../../support/step-panels.ts';
 
-let room: DeskRoom;
+let room: DashboardRoom;
 afterEach(() => {
   cleanup();
   room.model.close();
@@ -26,7 +26,7 @@ const PROPOSAL = {
 async function wall(count: number, left: number | null = null): Promise<HTMLElement> {
   const nights = [{ number: 1, players: [], stars: { agreed: true, together: true, clean: false } }];
   const rest = { mission: { number: 2, finished: false }, campaign: { nights } };
-  room = await deskRoom('ROOM0', { events: [PROPOSAL], rest });
+  room = await dashboardRoom('ROOM0', { events: [PROPOSAL], rest });
   const all = Array.from({ length: count }, (_, i) => ({ ...room, code: `ROOM${i}` }));
   const students = [student('s1', 'Ann', { room: 'ROOM0', seat: 'P1', role: 'player' }), student('s2', 'Eve')];
   const { model, view } = fakeClass(all, { students, agenda: PLAYING });
@@ -56,6 +56,6 @@ test('the projector gives the time left in words, so that it can’t be mistaken
 
 test('after a game without a lesson, the key points include the rule of the highest number', () => {
   const played = [{ round: 1, room: 'ROOM01', session: 'a', at: null, lesson: null, gone: false }];
-  render(withPanels((anchor) => projector(anchor, () => ({ view: deskView({ played }), protocol: paxos }))));
+  render(withPanels((anchor) => projector(anchor, () => ({ view: dashboardView({ played }), protocol: paxos }))));
   expect(screen.getByText(/highest-numbered report/)).toBeTruthy();
 });

@@ -11,7 +11,7 @@ import { allClassPuzzles, protocolOfPuzzle, shortestSolution } from '#shared/lea
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { withRosterNames } from '#client/class/people/roster-names.ts';
 import { rosterKeysOf } from '#shared/class/students/roster.ts';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 
 afterEach(cleanup);
 
@@ -58,7 +58,7 @@ test('the dashboard labels puzzle boards with students’ roster names, and not 
     { student: 's1', record: 'r1', name: 'Cara', key: rosterKeysOf(roster)[0], place: null },
     { student: 's2', record: 'r2', name: 'Guest', key: 'none', place: null },
   ];
-  const view = withRosterNames(deskView({ roster, students }));
+  const view = withRosterNames(dashboardView({ roster, students }));
   const { model, request } = fakeModel(view);
   const attempts = students.map(({ student }) => ({ student, status: 'not-begun', moves: [] }));
   request.mockResolvedValue({ ok: true, revision: 1, attempts });
@@ -69,7 +69,7 @@ test('the dashboard labels puzzle boards with students’ roster names, and not 
 
 test('a student who is stuck in the puzzle is listed with their board, and can be sent a hint', async () => {
   const students = ['Ann', 'Bo'].map((name) => ({ student: name, record: name, name, place: null, is: 'here' }));
-  const view = deskView({ students });
+  const view = dashboardView({ students });
   const { model, request } = fakeModel(view);
   const attempts = [
     { student: 'Ann', status: 'working', moves: [] },

@@ -1,12 +1,12 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import WhatCounts from '#client/class/meetings/rooms/WhatCounts.svelte';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 
 afterEach(cleanup);
 
 function ask(...countables) {
-  const view = { ...deskView(), countables: countables.map((one) => Object.assign({ countsIn: null }, one)) };
+  const view = { ...dashboardView(), countables: countables.map((one) => Object.assign({ countsIn: null }, one)) };
   const { model, taught } = fakeModel(view);
   render(WhatCounts, { model: { ...model, seenAt: 0 }, view });
   return taught;

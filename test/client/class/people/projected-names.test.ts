@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { projectedNames, withRosterNames } from '#client/class/people/roster-names.ts';
-import { deskView, student } from '../../support/dashboard.ts';
+import { dashboardView, student } from '../../support/dashboard.ts';
 
 /** The names on the projector. Student `i` is matched to entry `i` of the roster, if there is one. */
 function projected(roster, typed, rest = {}) {
-  const view = deskView({
+  const view = dashboardView({
     roster: roster.map((name, i) => ({ name, id: `40${i}`, email: `s${i}@x.edu`, username: null })),
     students: typed.map((name, i) =>
       student(`s${i}`, name, null, { record: `r${i}`, key: i < roster.length ? `id:40${i}` : 'none', ...rest }),

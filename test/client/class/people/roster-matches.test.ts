@@ -5,7 +5,7 @@ import { matchedWith } from '#client/class/people/roster/roster-matches.ts';
 import { parseRoster } from '#client/class/people/roster/roster.ts';
 import RosterCard from '#client/class/people/roster/RosterCard.svelte';
 import { correctedRoster, identifiersOf, rosterChange } from '#shared/class/students/roster.ts';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 
 const GITHUB = 'identifier,github_username,github_id,name\n';
 const ANA = 'Name,ID\nAna García,0012345';
@@ -93,7 +93,7 @@ test('one list that has an ID with and without its zeros is doubted', () => {
 });
 
 async function preview(text: string) {
-  const view = deskView({ roster: parseRoster(ANA).students });
+  const view = dashboardView({ roster: parseRoster(ANA).students });
   const { model, request } = fakeModel(view);
   render(RosterCard, { model, view });
   await fireEvent.input(screen.getByLabelText(/^Paste names/), { target: { value: text } });

@@ -8,7 +8,7 @@ import InDashboard from '#client/pages/InDashboard.svelte';
 import { PAGES } from '#client/pages/pages.ts';
 import { settled, type FakeLine } from '../../support/fake-socket.ts';
 import { fakeLines } from '../../support/stand-ins.ts';
-import { deskView, student } from '../../support/dashboard.ts';
+import { dashboardView, student } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 
 const lines = fakeLines();
@@ -31,7 +31,10 @@ afterEach(() => {
 });
 
 /** No rooms: they would be entered as well. */
-const EMPTY = deskView({ rooms: [], students: [student('s1', 'Ann'), student('s2', 'Bob', null, { is: 'gone' })] });
+const EMPTY = dashboardView({
+  rooms: [],
+  students: [student('s1', 'Ann'), student('s2', 'Bob', null, { is: 'gone' })],
+});
 
 async function enter(): Promise<void> {
   const { request, answer } = line.take('enterClass');

@@ -15,7 +15,7 @@ import WallCode from '#client/class/meetings/projector/WallCode.svelte';
 import { withRoster } from '#shared/class/students/identify.ts';
 import { rosterEffect } from '#shared/class/students/roster-effect.ts';
 import { refused } from '#shared/wire/refusal.ts';
-import { deskView, fakeModel, STUDENTS, student } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel, STUDENTS, student } from '../../support/dashboard.ts';
 import { listed } from '../../../support/listed.ts';
 import { withPanels } from '../../support/step-panels.ts';
 
@@ -78,7 +78,7 @@ test('those who have arrived are listed in natural order', () => {
     record: `r${n}`,
     name: `Student ${n}`,
   }));
-  render(WhoIsHere, { model: { may: () => true }, view: deskView({ students }) });
+  render(WhoIsHere, { model: { may: () => true }, view: dashboardView({ students }) });
   expect(document.body.textContent.match(/(?<=Student )\d+/g)).toEqual(['1', '2', '10', '11']);
 });
 
@@ -132,7 +132,7 @@ async function upload() {
 }
 
 test('a pasted roster is uploaded without the empty line that it warned about', async () => {
-  const view = deskView({
+  const view = dashboardView({
     roster: listed('Ann', 'Zoe'),
     rosterOnly: true,
   });
@@ -151,7 +151,7 @@ test('a pasted roster is uploaded without the empty line that it warned about', 
 });
 
 test('an upload names who will be added and changed, and who will be removed if it replaces the roster', async () => {
-  const view = deskView({ roster: listed('Ann', 'Zoe') });
+  const view = dashboardView({ roster: listed('Ann', 'Zoe') });
   const { model, request } = previewing(view);
   render(RosterCard, { view, model });
   await fireEvent.input(screen.getByLabelText(/^Paste names/), { target: { value: 'Name,ID\nAnn,1001\nBob,1002' } });
@@ -164,7 +164,7 @@ test('an upload names who will be added and changed, and who will be removed if 
 });
 
 test('a student who has dropped is left out, and comes off the roster only on request', async () => {
-  const view = deskView({ roster: listed('Ann', 'Bob', 'Zoe') });
+  const view = dashboardView({ roster: listed('Ann', 'Bob', 'Zoe') });
   const { model, request } = previewing(view);
   render(RosterCard, { view, model });
   const value = 'Name,Status\nAnn,Enrolled\nBob,Dropped\nCem,Dropped\nDua,Audit';
@@ -184,7 +184,7 @@ test('a student who has dropped is left out, and comes off the roster only on re
 });
 
 test('staff are listed as left out, and an entry that was misread earlier is corrected in the same upload', async () => {
-  const view = deskView({ roster: [{ name: 'Ann Wu', id: 'awu', email: null, username: null }] });
+  const view = dashboardView({ roster: [{ name: 'Ann Wu', id: 'awu', email: null, username: null }] });
   const { model, request } = previewing(view);
   render(RosterCard, { view, model });
   const value = '# Fields: student_id,name,user_id,role\n7001,Ann Wu,awu,Student\n7002,Bo Lee,blee,TA';
@@ -199,8 +199,8 @@ test('staff are listed as left out, and an entry that was misread earlier is cor
 });
 
 test('a roster file’s columns show their detected roles, which the instructor can change', async () => {
-  const { model, request } = previewing(deskView());
-  render(RosterCard, { view: deskView(), model });
+  const { model, request } = previewing(dashboardView());
+  render(RosterCard, { view: dashboardView(), model });
   // In GBK, and too short for the guess to be right.
   const bytes = [0xd0, 0xd5, 0xc3, 0xfb, 44, 65, 10, 0xc0, 0xee, 0xc4, 0xc8, 44, 49, 50, 51, 52];
   const input = screen.getByLabelText<HTMLInputElement>(/^Choose a file/);
@@ -221,7 +221,7 @@ test('a roster file’s columns show their detected roles, which the instructor 
 });
 
 test('an unsupported file is named, and rounded ids get a warning with the cause', async () => {
-  render(RosterCard, { view: deskView(), model: fakeModel(deskView()).model });
+  render(RosterCard, { view: dashboardView(), model: fakeModel(dashboardView()).model });
   const input = screen.getByLabelText<HTMLInputElement>(/^Choose a file/);
   Object.defineProperty(input, 'files', { value: [new File(['%PDF-1.7'], 'list.csv')] });
   await fireEvent.change(input);
@@ -231,7 +231,7 @@ test('an unsupported file is named, and rounded ids get a warning with the cause
 });
 
 test('an empty roster is not uploaded, and removing the roster needs a confirmation', async () => {
-  const view = deskView({ roster: listed('Ann') });
+  const view = dashboardView({ roster: listed('Ann') });
   const { model, request } = fakeModel(view);
   render(RosterCard, { view, model });
   await press('Upload roster');
@@ -245,7 +245,7 @@ test('the class shows “Not secured yet” until its current instructor link ha
   vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:link');
   // A real click would take the page, which later test files share, to the blob's address.
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
-  const view = deskView({ recoverable: false });
+  const view = dashboardView({ recoverable: false });
   const { model } = fakeModel(view);
   const isAtRisk = (credential: typeof PLACE) => {
     cleanup();
@@ -260,7 +260,7 @@ test('the class shows “Not secured yet” until its current instructor link ha
 });
 
 test('a passphrase is sent only once it is long enough', async () => {
-  const view = deskView({ recoverable: false });
+  const view = dashboardView({ recoverable: false });
   const { model, request } = fakeModel(view);
   render(OwnLink, { credential: PLACE, view, model, oncredential: vi.fn() });
   const field = screen.getByLabelText(/^New passphrase/);
@@ -276,7 +276,7 @@ test('a passphrase is sent only once it is long enough', async () => {
 
 test('the instructor link is replaced after a confirmation, and the browser stores the new one', async () => {
   rememberOwnClass(PLACE);
-  const view = deskView();
+  const view = dashboardView();
   const { model, request } = fakeModel(view);
   const oncredential = vi.fn();
   render(OwnLink, { credential: PLACE, view, model, oncredential });
@@ -293,7 +293,7 @@ test('the instructor link is replaced after a confirmation, and the browser stor
 
 test('a refused replacement keeps the old instructor link, and the retry sends the same new token', async () => {
   rememberOwnClass(PLACE);
-  const view = deskView();
+  const view = dashboardView();
   const { model, request } = fakeModel(view);
   request.mockResolvedValueOnce(refused('too-fast', { seconds: 1 }));
   const oncredential = vi.fn();
@@ -309,7 +309,7 @@ test('a refused replacement keeps the old instructor link, and the retry sends t
 });
 
 test('the projector shows how many students are online, and lists them', () => {
-  render(WallCode, { view: deskView() });
+  render(WallCode, { view: dashboardView() });
   expect(screen.getByText(`${STUDENTS.length} students are online`)).toBeTruthy();
   expect(screen.getAllByRole('listitem')).toHaveLength(STUDENTS.length);
 });
@@ -317,7 +317,7 @@ test('the projector shows how many students are online, and lists them', () => {
 const access = createRawSnippet(() => ({ render: () => '<p></p>' }));
 
 test('the wrap-up counts students who finished the exit ticket apart from those still answering', () => {
-  const view = deskView({ ticket: { ...deskView().ticket, students: 3, finished: 1, finishing: 1 } });
+  const view = dashboardView({ ticket: { ...dashboardView().ticket, students: 3, finished: 1, finishing: 1 } });
   const { model, request } = fakeModel(view);
   request.mockResolvedValue({ ok: true, marks: {}, standings: {} });
   render(withPanels(End), { model, view, step: { kind: 'end' }, access });
@@ -334,7 +334,7 @@ test.each([
     /^\s*$/,
   ],
 ])('%s to set a passphrase', (_, fields, words) => {
-  const view = deskView({ recoverable: false, ...fields });
+  const view = dashboardView({ recoverable: false, ...fields });
   const credential = { code: 'W4YB4K', token: 'unsaved' };
   expect(render(WayBackIn, { model: fakeModel(view).model, view, credential }).container.textContent).toMatch(words);
 });

@@ -7,7 +7,7 @@ import StudentsTab from '#client/class/whole/dashboard/students/StudentsTab.svel
 import type { RecordView } from '#shared/class/students/records.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { refused } from '#shared/wire/refusal.ts';
-import { deskView, fakeModel, OTHER, ROOM, student, STUDENTS } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel, OTHER, ROOM, student, STUDENTS } from '../../support/dashboard.ts';
 
 afterEach(cleanup);
 
@@ -22,7 +22,7 @@ const record = (id: string, name: string | null, rest: Partial<RecordView> = {})
   ...rest,
 });
 
-async function board(view: DashboardView = deskView(), more: readonly RecordView[] = []) {
+async function board(view: DashboardView = dashboardView(), more: readonly RecordView[] = []) {
   const fake = fakeModel(view);
   const own = view.students.filter((one) => !more.some((other) => other.record === one.record));
   const records = [...own.map((one) => record(one.record, one.name)), ...more];
@@ -48,7 +48,7 @@ const groups = () =>
 
 function movesOf(name: string, students = STUDENTS): readonly string[] {
   const one = students.find((other) => other.name === name) ?? expect.fail(name);
-  return movesFor(paxos.cast, deskView({ students }), one)[0]?.options.map(({ label }) => label) ?? [];
+  return movesFor(paxos.cast, dashboardView({ students }), one)[0]?.options.map(({ label }) => label) ?? [];
 }
 
 test('a student can be moved to any place but their current one, and to the red army only if nobody has it', () => {
@@ -77,7 +77,11 @@ test('a student’s “away for” time keeps increasing after the server report
 });
 
 test('everyone is listed once, by room and seat, and namesakes show their identifiers', async () => {
-  await board(deskView(), [record('rs1', 'Ann', { id: '17' }), record('r8', 'Ann', { id: '42' }), record('r9', 'Zoe')]);
+  await board(dashboardView(), [
+    record('rs1', 'Ann', { id: '17' }),
+    record('r8', 'Ann', { id: '42' }),
+    record('r9', 'Zoe'),
+  ]);
   expect(groups()).toEqual([
     ['Waiting room (1)', 'Eve'],
     ['Room 1', 'Ann · 17', 'Bob', 'Cem', 'Dua'],
@@ -92,7 +96,7 @@ test('everyone is listed once, by room and seat, and namesakes show their identi
 });
 
 test('once the meeting has begun, absent students are listed, and everyone has the name on their record', async () => {
-  const view = deskView({ students: [student('s1', 'eva')], rooms: [] });
+  const view = dashboardView({ students: [student('s1', 'eva')], rooms: [] });
   const records = [record('rs1', 'Eva García López'), record('r9', 'Zoe')];
   await board({ ...view, agenda: { ...view.agenda, at: 1, elapsed: 0 } }, records);
   expect(groups()).toEqual([
@@ -109,7 +113,7 @@ test('seating and locking take one press, and only waiting students can be seate
     { type: 'seat', all: false },
     { type: 'lock', on: true },
   ]);
-  await page.rerender({ view: deskView({ students: STUDENTS.slice(0, 4) }) });
+  await page.rerender({ view: dashboardView({ students: STUDENTS.slice(0, 4) }) });
   expect(screen.queryByRole('button', { name: /^Seat waiting/ })).toBeNull();
 });
 
@@ -200,7 +204,7 @@ test('the focus follows a student who is moved', async () => {
   await press(/^Eve/);
   button('Move').focus();
   const place = { room: OTHER, seat: 'A1', role: 'player' } as const;
-  await page.rerender({ view: deskView({ students: STUDENTS.with(4, student('s5', 'Eve', place)) }) });
+  await page.rerender({ view: dashboardView({ students: STUDENTS.with(4, student('s5', 'Eve', place)) }) });
   await press('Close');
   await waitFor(() => expect(document.activeElement).toBe(button(/^Eve general 1/)));
 });

@@ -9,7 +9,7 @@ import { roomWithNames } from '#client/class/people/roster-names.ts';
 import WhoIsHere from '#client/class/meetings/steps/arrive/WhoIsHere.svelte';
 import { redCommanderName, namesByPseudonym } from '#client/replay/library/players-of.ts';
 import { hostedRoom } from '../../support/board.ts';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { settled } from '../../support/fake-socket.ts';
 
 beforeEach(() => setHiddenOnScreen('names', true));
@@ -25,12 +25,17 @@ const records = [{ record: 'rs1', name: 'Ann', id: null, email: null, username: 
 
 test.each([
   ['who is here', WhoIsHere, {}, /Ann/],
-  ['the way to the flagged marks', DashboardNotices, { view: deskView({ flagged }) }, /aria-haspopup/],
+  ['the way to the flagged marks', DashboardNotices, { view: dashboardView({ flagged }) }, /aria-haspopup/],
   ['a damaged record', DamagedRecords, { damaged }, /Ann/],
   ['the students who need practice', AssignDialog, { proposed, onclose: vi.fn() }, /Ann/],
-  ['the way to the accounts that wait', DashboardNotices, { view: deskView({ waitingAccounts: 1 }) }, /aria-haspopup/],
+  [
+    'the way to the accounts that wait',
+    DashboardNotices,
+    { view: dashboardView({ waitingAccounts: 1 }) },
+    /aria-haspopup/,
+  ],
 ])('the dashboard hides %s until “Show names” is pressed', async (_, component, props, secret) => {
-  const view = deskView({ records: { changes: 0, requests: 0, unlisted: 0 } });
+  const view = dashboardView({ records: { changes: 0, requests: 0, unlisted: 0 } });
   const { model, request } = fakeModel(view);
   request.mockResolvedValue({ ok: true, records });
   render(component, { model, view, ...props });

@@ -18,7 +18,7 @@ import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { meetingView } from '#shared/wire/meeting-view.ts';
 import { CLASS_DEFAULTS } from '../../../support/class-state.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 import PastPuzzle from '#client/class/recap/timeline/PastPuzzle.svelte';
 import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
@@ -44,7 +44,7 @@ async function open(opened, commands, rest = {}) {
   const view = () => {
     const { meeting, settings, planEdits, plan, name } = state;
     const steps = withIds(plan.steps);
-    return deskView({
+    return dashboardView({
       name,
       meeting,
       settings,
@@ -150,7 +150,7 @@ test('a past meeting shows its slides, and reusing its agenda also sets its prot
 test('“Teach this first” swaps two meetings’ topics, protocols, steps and unsaved edits', async () => {
   const steps = [{ ...SLIDE, slides: ['Terms'] }, STEPS[0]];
   const { stored, state } = await open('a', [add('a', 'raft', steps), { type: 'set-topic', meeting: 1, topic: 'One' }]);
-  const edits = (key) => storedEdits(deskView().code, key);
+  const edits = (key) => storedEdits(dashboardView().code, key);
   edits(1).value = { base: STEPS, steps: [SLIDE] };
   await press(/^Teach this first/);
   expect(stored(1)).toMatchObject({ topic: 'a', protocol: 'raft', steps });
@@ -165,7 +165,11 @@ test.each([
 ])('the five-week unit is added only once to %s, even if a second, stale page adds it again', async (_, before) => {
   const { teach, state } = await open(null, before);
   const plan = withIds(state().plan.steps);
-  const view = deskView({ meeting: state().meeting, meetings: meetingSummaries(state()), agenda: agenda({}, plan) });
+  const view = dashboardView({
+    meeting: state().meeting,
+    meetings: meetingSummaries(state()),
+    agenda: agenda({}, plan),
+  });
   const withdrawRefusalIf = vi.fn();
   render(AddUnit, { model: { teach, withdrawRefusalIf }, view, isSpare: true });
   const [own, other] = screen.getAllByRole('button', { name: 'Add the five-week unit' });

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import TeachTab from '#client/class/whole/dashboard/TeachTab.svelte';
 import { BATTLE_AGENDAS, AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
 import { refused } from '#shared/wire/refusal.ts';
-import { deskView, fakeModel, student } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel, student } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 
 afterEach(cleanup);
@@ -15,7 +15,7 @@ const BATTLE = { kind: 'battles', minutes: null, optional: true, sets: true } as
 const GO = { type: 'go', from: 0, to: 1 };
 
 function prepared(steps: readonly MeetingStep[] = BATTLE_AGENDAS[50], rest = {}) {
-  const view = deskView({ agenda: agenda({}, steps), rooms: [], ...rest });
+  const view = dashboardView({ agenda: agenda({}, steps), rooms: [], ...rest });
   const fake = fakeModel(view);
   const access = createRawSnippet(() => ({ render: () => '<p></p>' }));
   render(TeachTab, { model: fake.model, view, access, onroom: vi.fn(), onedit: vi.fn(), onread: vi.fn() });
@@ -94,7 +94,7 @@ describe('starting a game from the arrival step', () => {
     ['two-phase-commit', 'Start a game', 'play'],
     ['raft', 'Start a puzzle', 'warm-up'],
   ])('%s, which has no battles, offers "%s"', async (protocol, name, kind) => {
-    const { settings } = deskView();
+    const { settings } = dashboardView();
     const { taught } = await arrive(AGENDAS[20], { settings: { ...settings, room: { ...settings.room, protocol } } });
     expect(screen.queryByRole('button', { name: /battle|story|march/ })).toBeNull();
     await click(name);

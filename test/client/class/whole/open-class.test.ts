@@ -16,7 +16,7 @@ import {
 import { openClass } from '#client/class/people/access/open-class.ts';
 import OpenClass from '#client/class/whole/dashboard/OpenClass.svelte';
 import BackLinks from '#client/pages/home/BackLinks.svelte';
-import DesksPage from '#client/pages/OwnClassesPage.svelte';
+import OwnClassesPage from '#client/pages/OwnClassesPage.svelte';
 import NoLink from '#client/class/people/access/NoLink.svelte';
 import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
 
@@ -155,11 +155,11 @@ test('the browser links to the classes that it opened, lists the latest first, a
 });
 
 test('the list of classes links to this browser’s classes, and has a form to recover another', async () => {
-  render(DesksPage);
+  render(OwnClassesPage);
   expect(screen.getByRole('button', { name: 'Start a class' })).toBeTruthy();
   cleanup();
   rememberOwnClass({ code: CODE, token: TOKEN });
-  render(DesksPage);
+  render(OwnClassesPage);
   expect(screen.getByRole('link', { name: 'K7Q 4MX' }).getAttribute('href')).toBe(`/desk/${CODE}`);
   await fireEvent.click(screen.getByRole('button', { name: 'Recover class' }));
   await settled();

@@ -1,13 +1,13 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import Retention from '#client/class/whole/dashboard/settings/Retention.svelte';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { KEEPING } from '../../support/retention.ts';
 
 afterEach(cleanup);
 
 function open(keeping = KEEPING) {
-  const view = deskView({ keeping });
+  const view = dashboardView({ keeping });
   const { model, taught } = fakeModel(view);
   render(Retention, { model, view });
   return taught;

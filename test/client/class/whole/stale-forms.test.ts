@@ -12,7 +12,7 @@ import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { PAXOS_QUESTIONS } from '../../../support/class-state.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { bookOf, homework, pair, row } from '../../support/gradebook.ts';
 import { begin, end, press } from '../../support/sessions-board.ts';
 
@@ -48,7 +48,7 @@ describe('a mark’s dialog', () => {
   /** Opens Ann's cell. `server` holds what is stored, and `tell` lets the page know that it has changed. */
   async function open() {
     begin();
-    const view = deskView();
+    const view = dashboardView();
     const { model, request } = fakeModel(view);
     const server = { adjustment: {}, rows: (ann) => [ann], commands: [] };
     const answer = (name, { command }) => {
@@ -140,7 +140,7 @@ test('a student’s own marks list their missed work under “What you missed”
 });
 
 test('a student’s dialog warns which overrides a merge will drop, and can restart their homework', async () => {
-  const { model, request } = fakeModel(deskView({ assignments: [ASSIGNMENT] }));
+  const { model, request } = fakeModel(dashboardView({ assignments: [ASSIGNMENT] }));
   const records = [
     row('Leo Diaz', { adjustments: { homework_1: { understanding: 70 }, meeting_2: { excused: true } } }),
     row('Leo D', {
@@ -164,7 +164,7 @@ test('a student’s dialog warns which overrides a merge will drop, and can rest
 });
 
 test('the deadline field shows a colleague’s change until edited, and overwrites it only on a second save', async () => {
-  const view = deskView();
+  const view = dashboardView();
   const { model, taught, refusals } = fakeModel(view);
   const props = { model, view, assignment: ASSIGNMENT, onresults: vi.fn(), onclose: vi.fn() };
   const { rerender } = render(AssignmentDialog, props);
@@ -184,7 +184,7 @@ test('the deadline field shows a colleague’s change until edited, and overwrit
 });
 
 test('the roster-only checkbox keeps its unsaved tick when the class’s view updates', async () => {
-  const view = deskView();
+  const view = dashboardView();
   const { container, rerender } = render(RosterCard, { model: fakeModel(view).model, view });
   const box = within(container).getByLabelText<HTMLInputElement>(/^Only allow/);
   await fireEvent.click(box);
@@ -193,7 +193,7 @@ test('the roster-only checkbox keeps its unsaved tick when the class’s view up
 });
 
 test('the roster-only checkbox is saved at once if the class has a roster', async () => {
-  const view = deskView({ roster: [{ name: 'Ann', id: null, email: null }] });
+  const view = dashboardView({ roster: [{ name: 'Ann', id: null, email: null }] });
   const { model, request } = fakeModel(view);
   const { container } = render(RosterCard, { model, view });
   await fireEvent.click(within(container).getByLabelText(/^Only allow/));
@@ -201,7 +201,7 @@ test('the roster-only checkbox is saved at once if the class has a roster', asyn
 });
 
 test.each([true, false])('closing homework asks first, and says whether it shows the answers: %s', async (sealed) => {
-  const view = deskView();
+  const view = dashboardView();
   const { model, taught } = fakeModel(view);
   const assignment = { ...ASSIGNMENT, task: { kind: 'own', count: 2, sealed } };
   render(AssignmentDialog, { model, view, assignment, onresults: vi.fn(), onclose: vi.fn() });

@@ -12,7 +12,7 @@ import StudentsTab from '#client/class/whole/dashboard/students/StudentsTab.svel
 import type { RecordView } from '#shared/class/students/records.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { listed } from '../../../support/listed.ts';
-import { deskView, fakeModel, student } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel, student } from '../../support/dashboard.ts';
 
 afterEach(() => {
   cleanup();
@@ -36,8 +36,8 @@ const ROB = record('rs3', 'Rob', { unlisted: 's3', aliases: [{ who: 's3', name: 
 const ZOE = record('rs4', 'Zoe', { unlisted: 's4', asksDeletion: true });
 const ALL = [ANN, ROBERT, ROB, ZOE];
 
-function desk() {
-  const view = deskView({ students: [], rooms: [], roster: listed('=Ann Ray', 'Robert Lee'), lan: ['10.0.0.1'] });
+function dashboard() {
+  const view = dashboardView({ students: [], rooms: [], roster: listed('=Ann Ray', 'Robert Lee'), lan: ['10.0.0.1'] });
   const fake = fakeModel(view);
   const links = [ANN, ROBERT].map((one) => ({ record: one.record, link: `secret-${one.record}` }));
   fake.request.mockResolvedValue({ ok: true, records: ALL, links });
@@ -47,7 +47,7 @@ function desk() {
 const press = async (name: RegExp | string) => fireEvent.click(await screen.findByRole('button', { name }));
 
 async function dialogOf({ record: id, name }: RecordView) {
-  const { model, request } = desk();
+  const { model, request } = dashboard();
   render(StudentDialog, { model, isReview: true, record: id, onclose: () => undefined });
   await screen.findByRole('heading', { name: name ?? '' });
   return request;
@@ -103,7 +103,7 @@ test('deleting needs a second press', async () => {
 });
 
 test('the students to review are those off the roster or asking for deletion, which can be declined', async () => {
-  const { model, view, request } = desk();
+  const { model, view, request } = dashboard();
   render(StudentsTab, { model, view, filter: 'review' });
   const rows = await screen.findAllByRole('listitem');
   expect(rows.map((row) => row.textContent.trim())).toEqual([
@@ -116,7 +116,7 @@ test('the students to review are those off the roster or asking for deletion, wh
 });
 
 test('the list shows each student’s section, and the search finds a section', async () => {
-  const { model, view, request } = desk();
+  const { model, view, request } = dashboard();
   const records = [ANN, ROBERT].map((one, i) => ({ ...one, section: `Lab ${'AB'[i]}` }));
   request.mockResolvedValue({ ok: true, records });
   render(StudentsTab, { model, view, filter: 'all' });
@@ -128,8 +128,8 @@ test('the list shows each student’s section, and the search finds a section', 
 
 test('the notice of students off the roster can be ignored until there are more, but not a deletion request', async () => {
   const onreview = vi.fn();
-  const counts = (requests: number, unlisted: number) => deskView({ records: { changes: 0, requests, unlisted } });
-  const { rerender } = render(RecordNotices, { model: desk().model, view: counts(0, 2), onreview });
+  const counts = (requests: number, unlisted: number) => dashboardView({ records: { changes: 0, requests, unlisted } });
+  const { rerender } = render(RecordNotices, { model: dashboard().model, view: counts(0, 2), onreview });
   const notice = screen.getByRole('status');
   await press('Ignore');
   expect(notice.textContent.trim()).toBe('');
@@ -186,7 +186,7 @@ test('no merge is suggested for two who are both online, or whose marks disagree
 });
 
 test('the notice merges a likely match in one press, and undoes it in another', async () => {
-  const { model, view, request } = desk();
+  const { model, view, request } = dashboard();
   render(RecordNotices, { model, view: { ...view, records: { changes: 0, requests: 0, unlisted: 2 } } });
   await screen.findByText('“Rob” isn’t on the roster under that name.');
   expect(request.mock.calls).toEqual([['records', {}]]);
@@ -201,7 +201,7 @@ test('the notice merges a likely match in one press, and undoes it in another', 
 });
 
 test('the dashboard and its rooms call each student by the name on their record', () => {
-  const view = deskView({
+  const view = dashboardView({
     roster: listed('Eva García López'),
     students: [student('s1', 'eva', null, { key: 'name:EVA GARCÍA LÓPEZ' }), student('s2', 'Guest')],
     absent: [student('s3', 'Robert', null, { recordName: 'Rob' })],
@@ -217,7 +217,7 @@ test('the dashboard and its rooms call each student by the name on their record'
 
 test('exported links keep the roster’s order', async () => {
   const save = vi.spyOn(files, 'saveFile').mockReturnValue();
-  const { model, view, request } = desk();
+  const { model, view, request } = dashboard();
   const links = [ANN, ROBERT].map((one) => ({ record: one.record, link: `secret-${one.record}` }));
   request.mockResolvedValue({ ok: true, records: [ROBERT, ANN], links });
   render(PersonalLinks, { model, view });
@@ -228,7 +228,7 @@ test('exported links keep the roster’s order', async () => {
 
 test('exported links have an address that students can reach, and names are never formulas', async () => {
   const save = vi.spyOn(files, 'saveFile').mockReturnValue();
-  const { model, view, taught } = desk();
+  const { model, view, taught } = dashboard();
   render(PersonalLinks, { model, view });
   await press(/^Export for a mail merge/);
   await waitFor(() => expect(save).toHaveBeenCalled());
@@ -244,7 +244,7 @@ test('exported links have an address that students can reach, and names are neve
 });
 
 test('a damaged record’s notice names the student, and shows how to restore it and the remaining data', async () => {
-  const { model, request } = desk();
+  const { model, request } = dashboard();
   render(DamagedRecords, { model, damaged: [{ record: 'r2', name: 'Robert Lee', remains: '"understanding":90' }] });
   expect(screen.getByRole('status').textContent).toContain('The stored record of Robert Lee is damaged');
   await press('How to restore it');

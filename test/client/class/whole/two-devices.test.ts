@@ -5,21 +5,21 @@ import { answerRowsOf } from '#client/class/evidence/grids/answer-rows.ts';
 import { studentStatuses } from '#client/class/meetings/rooms/people.ts';
 import { waitingStudents } from '#client/class/meetings/rooms/seat-options.ts';
 import { votedWords } from '#client/ui/words/discussion.ts';
-import { deskView, ROOM, student } from '../../support/dashboard.ts';
+import { dashboardView, ROOM, student } from '../../support/dashboard.ts';
 
 const SEAT = { room: ROOM, seat: 'P1', role: 'player' };
 const phone = (is, place = null) => student('s1', 'Ann', place, { is });
 const LAPTOP = student('s2', 'Ann', null, { record: 'rs1' });
 
 function rowsOf(students) {
-  const view = deskView({ students });
+  const view = dashboardView({ students });
   return studentListRows(view, studentStatuses(view, []), []);
 }
 
 test.each(['here', 'away'])('with her first device %s, she is listed, waits and is expected to vote once', (is) => {
   const students = [phone(is), LAPTOP];
   expect(rowsOf(students).map(({ id }) => id)).toEqual(['s2']);
-  expect(waitingStudents(deskView({ students }))).toEqual([LAPTOP]);
+  expect(waitingStudents(dashboardView({ students }))).toEqual([LAPTOP]);
   expect(votedWords(null, students)).toMatch(/0 of 1/);
 });
 

@@ -144,25 +144,25 @@ describe('in a class', () => {
   }));
 
   test('a delayed first-round vote does not count in the second round, and shows no error', async () => {
-    const [desk, , { model, line }] = await hall.class(plan, 1);
-    await done(desk.model.teach({ type: 'go', from: 0, to: 3 }));
+    const [dashboard, , { model, line }] = await hall.class(plan, 1);
+    await done(dashboard.model.teach({ type: 'go', from: 0, to: 3 }));
     await hall.pass(1000);
     line.stall(5000);
     const [{ id: option }] = model.view.discussion.question.options;
     const voted = model.study({ type: 'vote', discussion: 1, option });
     for (const stage of ['talk', 'second-vote'])
-      await done(desk.model.teach({ type: 'advance-discussion', discussion: 1, stage }));
+      await done(dashboard.model.teach({ type: 'advance-discussion', discussion: 1, stage }));
     expect(await hall.answerTo(voted)).toMatchObject({ code: 'vote-closed' });
     await hall.pass(1000);
     expect([model.view.discussion.second, model.refusal]).toEqual([null, null]);
   });
 
   test('a reason that is sent without a connection arrives when it is back', async () => {
-    const [desk, , { model, line }] = await hall.class(plan, 1);
-    await done(desk.model.teach({ type: 'go', from: 0, to: 3 }));
-    await done(desk.model.teach({ type: 'take-reasons', discussion: 1, on: true }));
+    const [dashboard, , { model, line }] = await hall.class(plan, 1);
+    await done(dashboard.model.teach({ type: 'go', from: 0, to: 3 }));
+    await done(dashboard.model.teach({ type: 'take-reasons', discussion: 1, on: true }));
     for (const stage of ['talk', 'second-vote'])
-      await done(desk.model.teach({ type: 'advance-discussion', discussion: 1, stage }));
+      await done(dashboard.model.teach({ type: 'advance-discussion', discussion: 1, stage }));
     await hall.pass(1000);
     await done(model.study({ type: 'vote', discussion: 1, option: 'a' }));
     line.cut(60_000);
@@ -174,9 +174,9 @@ describe('in a class', () => {
   test.each([[['talk']], [['talk', 'second-vote', 'revealed']]])(
     'a student whose vote arrives after the stages %j sees a brief notice, and is recorded as late, not idle',
     async (stages) => {
-      const [desk, , { model, line }] = await hall.class(plan, 2);
-      const advance = (stage) => done(desk.model.teach({ type: 'advance-discussion', discussion: 1, stage }));
-      await done(desk.model.teach({ type: 'go', from: 0, to: 3 }));
+      const [dashboard, , { model, line }] = await hall.class(plan, 2);
+      const advance = (stage) => done(dashboard.model.teach({ type: 'advance-discussion', discussion: 1, stage }));
+      await done(dashboard.model.teach({ type: 'go', from: 0, to: 3 }));
       await hall.pass(50_000);
       line.stall(5000);
       const voted = model.study({ type: 'vote', discussion: 1, option: model.view.discussion.question.options[0].id });
@@ -186,19 +186,19 @@ describe('in a class', () => {
       await hall.pass(5000);
       expect(model.wasLate).toBe(false);
       for (const stage of ['talk', 'second-vote', 'revealed'].slice(stages.length)) await advance(stage);
-      expect([await missedBy(desk, 's1'), await missedBy(desk, 's2')]).toEqual([['late'], ['idle']]);
+      expect([await missedBy(dashboard, 's1'), await missedBy(dashboard, 's2')]).toEqual([['late'], ['idle']]);
     },
   );
 
   test('a puzzle solved offline and delivered after its step has ended is recorded as late', async () => {
-    const [desk, , { model, line }] = await hall.class([plan[0], { kind: 'warm-up', minutes: null }, plan[1]], 1);
-    await done(desk.model.teach({ type: 'go', from: 0, to: 1 }));
+    const [dashboard, , { model, line }] = await hall.class([plan[0], { kind: 'warm-up', minutes: null }, plan[1]], 1);
+    await done(dashboard.model.teach({ type: 'go', from: 0, to: 1 }));
     await hall.pass(50_000);
     line.cut(5000);
     const solved = model.study({ type: 'solve', puzzle: model.view.warmUp.puzzle, moves: [] });
-    await done(desk.model.teach({ type: 'go', from: 1, to: 2 }));
+    await done(dashboard.model.teach({ type: 'go', from: 1, to: 2 }));
     await hall.answerTo(solved);
-    expect(await missedBy(desk, 's1')).toEqual(['late']);
+    expect(await missedBy(dashboard, 's1')).toEqual(['late']);
   });
 
   test('a latecomer whose page has yet to load is counted as away from when they joined, not from the class’s start', async () => {

@@ -5,7 +5,7 @@ import { stepTimeLeft } from '#client/class/meetings/step-times.ts';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
 import { RoomModel } from '#client/game/model/room-model.svelte.ts';
 import NextNight from '#client/game/room/campaign/NextNight.svelte';
-import { deskView } from '../../support/classes.ts';
+import { dashboardView } from '../../support/classes.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { friendsView } from '../../support/friends.ts';
 import { cleanup, OFFERED_PROTOCOLS, render, screen } from '../../support/render.ts';
@@ -86,7 +86,7 @@ test('the countdown to the next night is right when it appears late, and after a
 
 test('the step’s time on the dashboard and the projector is right again after waking', async () => {
   const enter = async (elapsed: number) => {
-    const view = deskView();
+    const view = dashboardView();
     const agenda = { ...view.agenda, steps: [{ minutes: 5 }], at: 0, elapsed };
     line.take('enterClass').answer({ ok: true, class: { ...view, rooms: [], agenda } });
     await line.flush();

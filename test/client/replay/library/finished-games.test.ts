@@ -23,7 +23,7 @@ import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { headerFor } from '../../../support/play.ts';
-import { deskRoom, fakeClass, hostedRoom } from '../../support/board.ts';
+import { dashboardRoom, fakeClass, hostedRoom } from '../../support/board.ts';
 import { PLAYING } from '../../support/agenda.ts';
 import { inView } from '../../support/stand-ins.ts';
 import { gameOf, sessionOf } from '../../support/replays.ts';
@@ -60,7 +60,7 @@ async function roomCard({ record: { header, events }, verdict, extent }, { phase
   const { game } = hostedRoom('ROOM01', { phase });
   const rest = { game: { ...game, header: { ...header, level: 'exam' } }, lesson, ...protocolField(header) };
   const shown = phase === 'over' ? events : events.filter(({ type }) => type !== 'ended');
-  const room = await deskRoom('ROOM01', { phase, events: shown, rest });
+  const room = await dashboardRoom('ROOM01', { phase, events: shown, rest });
   rooms.push(room);
   await waitFor(() => expect(room.model.watch).not.toBeNull());
   if (phase === 'over') room.line.send('verdict', { session: 'g-ROOM01', verdict, extent });

@@ -13,7 +13,7 @@ import { findJoinCode } from '#shared/wire/altered-links.ts';
 import { shortcutOf } from '#client/replay/viewer/keys.ts';
 import { readScript } from '#client/game/room/settings/script-text.ts';
 import WishFields from '#client/protocols/paxos/WishFields.svelte';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { fakeWays } from '../../support/stand-ins.ts';
 
@@ -39,7 +39,7 @@ describe('typing with an input method (IME)', () => {
   });
 
   test('the Escape that cancels a composition doesn’t close the dialog', async () => {
-    const view = deskView();
+    const view = dashboardView();
     const meeting = { ...view.meetings[0], steps: view.agenda.steps };
     render(AgendaEditor, { model: fakeModel(view).model, view, meeting, onclose: vi.fn() });
     const closes = (press: object) => fireEvent.keyDown(screen.getByRole('dialog'), { key: 'Escape', ...press });

@@ -149,7 +149,7 @@
       grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
     }
   }
-  /* The options stay above the plan's bar. */
+  /* The options stay above the agenda's bar. */
   .position {
     height: max(24rem, 100dvh - 21.5rem);
     /* Its content is scaled down, and mustn't widen the card. */

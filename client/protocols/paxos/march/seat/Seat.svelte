@@ -57,7 +57,7 @@
   const laptop = new MediaQuery('min-width: 62rem');
   // A different night creates a new component.
   const { play } = untrack(() => desk);
-  const { march, armies, mission = 1, level } = play.header;
+  const { march, armies, mission: night = 1, level } = play.header;
   const isFirstNight = march.night === 'first';
   const far = (isAcceptor(play.seat) ? proposersOf : acceptorsOf)(armies);
   /** Events from before the page opened are neither animated nor announced. */
@@ -169,7 +169,7 @@
   let isSealed = $state(hasSecret && play.view.lastSentAt === 0);
   /** The desk closes first, so that a late tap can't become a vote. */
   const isInCouncil = $derived(at.now >= (play.view.councilAt ?? Infinity) + ANNOUNCE_GRACE_MS);
-  const briefing = $derived(nightBriefing(cast, mission));
+  const briefing = $derived(nightBriefing(cast, night));
   const guide = $derived.by(() => {
     const opening = general === null ? undefined : GENERAL_OPENING_TIPS[march.night];
     if (!hasMoved && letter === null && opening) return opening();
