@@ -10,7 +10,7 @@
   import Phone from '../class/whole/student/Phone.svelte';
   import { formatCode } from '../platform/net/credentials.ts';
   import { provideSentHint } from '../ui/parts/sent-hint.ts';
-  import { agendaStepName } from '../ui/words/by-id.ts';
+  import { agendaStepName } from '../class/meetings/step-name.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
   import DebriefPages from './DebriefPages.svelte';
   import Notice from '../game/room/notices/Notice.svelte';

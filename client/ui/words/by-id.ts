@@ -36,8 +36,6 @@ export const conceptWords = (concept: string): string => messageFor(`concept_${c
 
 export const puzzleTitle = (id: string): string => messageFor(`puzzle_${id}_title`) ?? id;
 
-export const agendaStepName = (kind: string): string => messageFor(`plan_${kind}`) ?? kind;
-
 export function hintWords({ sentence, facts }: { readonly sentence: string; readonly facts: Params }): string {
   return messageFor(`remark_${sentence}`, facts) ?? sentence;
 }

@@ -13,7 +13,7 @@
   import Icon from '#client/ui/parts/Icon.svelte';
   import MoveButtons from '#client/ui/parts/MoveButtons.svelte';
   import { STEP_KINDS_IN_EDITOR, titleOf, stepViewsOf } from '../steps/table.ts';
-  import { agendaStepName } from '#client/ui/words/by-id.ts';
+  import { agendaStepName } from '../step-name.ts';
   import { localized } from '#client/ui/words/lesson-texts.ts';
   import { agendaFormFaultWords } from '#client/ui/words/agenda-faults.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';

@@ -5,7 +5,7 @@ import { m } from '#messages';
 import { endCommand } from '../term.ts';
 import type { StepAction, StepContext } from '../steps/step-views.ts';
 import { titleOf, stepViewsOf } from '../steps/table.ts';
-import { agendaStepName } from '#client/ui/words/by-id.ts';
+import { agendaStepName } from '../step-name.ts';
 import { sentences } from '#client/ui/words/text.ts';
 import { traitsOf } from '#shared/class/model/step-traits.ts';
 

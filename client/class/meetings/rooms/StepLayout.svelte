@@ -5,7 +5,7 @@
   import { showConceptsGrid } from '../../base/concepts-grid.svelte.ts';
   import GoAndSee from './GoAndSee.svelte';
   import WhatCounts from './WhatCounts.svelte';
-  import { agendaStepName } from '#client/ui/words/by-id.ts';
+  import { agendaStepName } from '../step-name.ts';
 
   interface Props extends ComponentProps<typeof GoAndSee> {
     /** By default, the step's own title or the name of its kind. */

@@ -1,6 +1,6 @@
 /** The instructor's views of every kind of step. A kind or a view that is missing here is a compile error. */
 import type { MeetingStep, StepKind } from '#shared/class/model/agenda.ts';
-import { agendaStepName } from '#client/ui/words/by-id.ts';
+import { agendaStepName } from '../step-name.ts';
 import * as arrive from './arrive.svelte';
 import * as battles from './battles.svelte';
 import * as brief from './brief.svelte';

@@ -4,7 +4,8 @@ import type { RuleId } from '#shared/engine/game/verdict.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
 import { m } from '#messages';
-import { agendaStepName, ruleWords } from '#client/ui/words/by-id.ts';
+import { ruleWords } from '#client/ui/words/by-id.ts';
+import { agendaStepName } from '../../meetings/step-name.ts';
 import type { MarkKind } from './recap-state.svelte.ts';
 import { roomsOf } from './timeline.ts';
 
