@@ -27,7 +27,7 @@ import { dashboardRoom, fakeClass, hostedRoom } from '../../support/board.ts';
 import { PLAYING } from '../../support/agenda.ts';
 import { inView } from '../../support/stand-ins.ts';
 import { gameOf, sessionOf } from '../../support/replays.ts';
-import { answerAll, begin, desk, end, open, played, settled, student } from '../../support/sessions-board.ts';
+import { answerAll, begin, dashboard, end, open, played, settled, student } from '../../support/sessions-board.ts';
 
 const rooms = [];
 beforeEach(begin);
@@ -51,7 +51,7 @@ function finished(name, change = (events) => events) {
 }
 
 async function row({ text, verdict, extent }, players = {}, students = []) {
-  open(desk({ played: played(1), students }));
+  open(dashboard({ played: played(1), students }));
   await answerAll(() => ({ ok: true, text, players, verdict: { session: 'g1', verdict, extent } }));
   return within(screen.getByRole('list', { name: /Games played|对局/ })).getByRole('listitem').textContent;
 }
