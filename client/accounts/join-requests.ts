@@ -1,5 +1,5 @@
 /** Requests that are sent before entering a room or a class. */
-import type { SelfIdentification } from '#shared/class/students/identify.ts';
+import type { SelfIdentification } from '#shared/class/people/roster/identify.ts';
 import { nameTakenRefusal } from '#shared/wire/refusal.ts';
 import { classCredentials, credentialsNamed } from './student-credentials.ts';
 import { askOnce } from '../platform/net/ask-once.ts';

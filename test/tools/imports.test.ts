@@ -28,7 +28,9 @@ test.each([
   ['client/class/meetings/steps', 'client/class/homework'],
   ['client/class/recap', 'client/class/material'],
   ['server', 'test'],
-  ['shared/class/state', 'shared/class/marks'],
+  ['shared/class/meetings', 'shared/class/homework'],
+  ['shared/class/recap', 'shared/class/material'],
+  ['shared/host/class/people', 'shared/class/marks'],
   ['shared/protocols/paxos/judge', 'shared/protocols/paxos/account'],
 ])('%s may not import %s', (from, to) => {
   expect(faultOf(from, to)).toContain('is not above');

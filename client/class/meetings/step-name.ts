@@ -1,5 +1,5 @@
 /** The name of each kind of step. It is apart from the steps' modules, because phones show it too. */
-import type { StepKind } from '#shared/class/model/agenda.ts';
+import type { StepKind } from '#shared/class/meetings/agenda/agenda.ts';
 import { m } from '#messages';
 
 /** A key that is built from the kind would make phones load every message that begins with `plan_`. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GameMoment } from '#shared/class/model/agenda.ts';
+  import type { GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
   import OptionStamps from '../../learning/questions/OptionStamps.svelte';
   import PositionView from '../../learning/questions/PositionView.svelte';
   import { explanationWords, questionWords } from '../../learning/questions/words.ts';

@@ -9,17 +9,16 @@
   import Note from '../../ui/board/Note.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import { nightTitle } from '../../ui/words/nights.ts';
+  import { nightNumberOf } from '#shared/engine/room/campaign.ts';
 
   /** Opens a night of a campaign for the red army. `children` gives its job. */
   let { header, children }: { header: PlayerHeader; children: Snippet } = $props();
 
   const cast = useCast();
-
-  const night = $derived(header.mission ?? 1);
 </script>
 
 <Note>
-  <p class="title">{nightTitle(cast, night)}</p>
+  <p class="title">{nightTitle(cast, nightNumberOf(header))}</p>
   <p class="role">{@render children()}</p>
 </Note>
 

@@ -3,16 +3,18 @@
  * reconciled. They are reconciled again whenever the class or a room is loaded. So no change is lost between the two
  * logs.
  */
-import { stepId, type GameMoment, type ShownAgenda } from '../../class/model/agenda.ts';
-import type { ClassProtocols } from '../../class/protocol.ts';
+import { stepId, type GameMoment, type ShownAgenda } from '../../class/meetings/agenda/agenda.ts';
+import type { ClassProtocols } from '../../class/base/protocol.ts';
 import { sessionStream } from '../base/stream-names.ts';
-import type { CheckedCommand, Worksheet } from '../../class/model/homework.ts';
-import type { ClassCommand, ClassState, InternalClassCommand, StudentCommand } from '../../class/model/class.ts';
-import { isRestarted, peopleIn } from '../../class/state/assignments.ts';
-import type { Student } from '../../class/model/people.ts';
-import { everyStudent, teacherByToken } from '../../class/state/students.ts';
-import { findClassGame, type ClassGameEntry } from '../../class/state/games.ts';
-import { decideWorksheet } from '../../class/marks/worksheets.ts';
+import type { CheckedCommand, Worksheet } from '../../class/homework/homework.ts';
+import type { ClassCommand, ClassState, InternalClassCommand } from '../../class/whole/types.ts';
+import type { StudentCommand } from '../../class/meetings/types.ts';
+import { isRestarted, peopleIn } from '../../class/homework/assignments.ts';
+import type { Student } from '../../class/base/people.ts';
+import { everyStudent, teacherByToken } from '../../class/people/students.ts';
+import { findClassGame } from '../../class/meetings/rooms/games.ts';
+import type { ClassGameEntry } from '../../class/meetings/rooms/types.ts';
+import { decideWorksheet } from '../../class/homework/worksheets.ts';
 import { CLOSED_CODES, refused } from '../../wire/refusal.ts';
 import type { ClassView, DashboardView, RetentionDays, LimitWarning } from '../../wire/class-view.ts';
 import type { RegistryItem } from '../base/registry.ts';
@@ -25,15 +27,14 @@ import { Admission } from './admission.ts';
 import { DeviceCommands } from './device-commands.ts';
 import { HomeworkWorkers } from './homework-workers.ts';
 import { Pairing } from './pairing.ts';
-import { ticketHolderFor } from '../../class/marks/meeting-work.ts';
-import { withTryBegun } from '../../class/marks/tries.ts';
-import type { ClassDecision } from '../../class/model/decision.ts';
-import type { Device } from '../../class/students/devices.ts';
+import { ticketHolderFor } from '../../class/marks/whose-work/meeting-work.ts';
+import { withTryBegun } from '../../class/marks/whose-work/begun-tries.ts';
+import type { Device } from '../../class/people/devices/devices.ts';
 import type { RoomAccess } from '../room/room-view.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type ClassViewerId } from './class-presence.ts';
 import { ClassNames, type StoredNames } from './class-names.ts';
 import { ClassReasons } from './class-reasons.ts';
-import type { StoredReason } from '../../class/model/reasons.ts';
+import type { StoredReason } from '../../class/meetings/discussion/reason.ts';
 import { ClassRooms } from './class-rooms.ts';
 import { limitWarnings } from './limit-warnings.ts';
 import { PuzzleProgress } from './puzzle-progress.ts';
@@ -53,19 +54,20 @@ import { Team } from './team.ts';
 import { OwnerTokens } from './owner-tokens.ts';
 import { TeamAccounts } from './team-accounts.ts';
 import { StudentAccounts } from './student-accounts.ts';
-import { OWNER, type Teacher } from '../../class/model/team.ts';
+import { OWNER, type Teacher } from '../../class/people/team.ts';
 import { colleagueView } from './colleague-view.ts';
 import { ClassPictures } from './class-pictures.ts';
 import { GradebookUploads } from './uploads.ts';
-import { meetingsIn } from '../../class/state/meeting-list.ts';
+import { meetingsIn } from '../../class/meetings/meeting-list.ts';
 import type { MeetingWithSteps } from '../../wire/meeting-view.ts';
-import { decideClassInternal, decideStudent } from '../../class/class.ts';
-import { prepareCommand } from '../../class/instruction.ts';
-import { shownAgenda, shownSteps } from '../../class/state/shown-agenda.ts';
-import { upgradeAgenda } from '../../class/state/agenda-upgrade.ts';
-import { isAnswerSecret } from '../../class/state/discussion.ts';
+import { decideClassInternal, decideStudent } from '../../class/whole/class.ts';
+import { prepareCommand } from '../../class/whole/prepared-command.ts';
+import { shownAgenda, shownSteps } from '../../class/meetings/agenda/shown-agenda.ts';
+import { upgradeAgenda } from '../../class/whole/agenda-upgrade.ts';
+import { isAnswerSecret } from '../../class/meetings/discussion/open-discussion.ts';
 import { ClassDowntime } from './downtime.ts';
 import { Recaps } from './recaps.ts';
+import type { MarksDecision } from '../../class/marks/types.ts';
 
 export type LoadedClass = StoredLog & StoredNames & { readonly reasons: readonly StoredReason[] };
 
@@ -297,7 +299,7 @@ export class Classroom implements RegistryItem {
     );
   }
 
-  #withTry(decision: ClassDecision): ClassDecision {
+  #withTry(decision: MarksDecision): MarksDecision {
     return withTryBegun(this.decided, this.names.register, decision, this.now());
   }
 

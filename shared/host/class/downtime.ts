@@ -1,9 +1,8 @@
 /** Keeps outages and wrong clocks from counting against a class: its steps stand still, and its deadlines move. */
-import { homeworkColumnId } from '../../class/marks/gradebook.ts';
-import type { ClassState } from '../../class/model/class.ts';
-import { canMoveDeadlines, movedBy, type ClockGap } from '../../class/model/clock-gaps.ts';
-import type { ColumnId } from '../../class/model/marks.ts';
-import { withRecords, type Register, type StoredRecord } from '../../class/students/records.ts';
+import { homeworkColumnId, type ColumnId } from '../../class/base/columns.ts';
+import type { ClassState } from '../../class/whole/types.ts';
+import { canMoveDeadlines, movedBy, type ClockGap } from '../../class/base/clock-gaps.ts';
+import { withRecords, type Register, type StoredRecord } from '../../class/people/records/records.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';

@@ -1,9 +1,8 @@
 /** Finds out who is beginning a homework, and gives them a pseudonym if they need one. */
 import { extensionOf } from '../../class/marks/homework-deadlines.ts';
-import type { CommandOf } from '../../class/model/class.ts';
-import { type Starter, type Worksheet, type WorkTerms } from '../../class/model/homework.ts';
-import type { Person } from '../../class/model/people.ts';
-import { isAssignedTo, starterOf, worksheetByToken } from '../../class/state/assignments.ts';
+import { type Starter, type Worksheet, type WorkTerms } from '../../class/homework/homework.ts';
+import type { Person } from '../../class/base/people.ts';
+import { isAssignedTo, starterOf, worksheetByToken } from '../../class/homework/assignments.ts';
 import {
   deviceIn,
   isAdmissible,
@@ -13,21 +12,17 @@ import {
   trustIn,
   trustOf,
   type Device,
-} from '../../class/students/devices.ts';
-import {
-  nextPerson,
-  orphanedWork,
-  personFor,
-  personToContinue,
-  type Doing,
-} from '../../class/marks/homework-persons.ts';
-import type { Introduction, Newcomer } from '../../class/students/newcomers.ts';
-import { partIn, type StoredRecord, type StudentRecord } from '../../class/students/records.ts';
+} from '../../class/people/devices/devices.ts';
+import { nextPerson, orphanedWork, personFor, personToContinue, type Doing } from '../../class/homework/persons.ts';
+import type { Introduction, Newcomer } from '../../class/people/devices/newcomers.ts';
+import { partIn, type StoredRecord, type StudentRecord } from '../../class/people/records/records.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import type { Admission, PlacedName } from './admission.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
+import type { OfType } from '../../class/base/part.ts';
+import type { InternalClassCommand } from '../../class/whole/types.ts';
 
 /** A typed name, or the hash of a device's or a worksheet's token. It is looked up when the work begins, as it may be revoked. */
 export type WorkerCaller = Introduction | { readonly as: string } | { readonly worksheet: string };
@@ -180,7 +175,7 @@ export class HomeworkWorkers {
   /** Starts an attempt or a worksheet, and names the person if they are new. */
   async start(
     { person, newcomer }: Worker,
-    command: CommandOf<'attempt' | 'begin-worksheet'>,
+    command: OfType<InternalClassCommand, 'attempt' | 'begin-worksheet'>,
   ): Promise<Refused | null> {
     const before = this.#log.decided;
     const starting = this.#log.record(command);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { rightOptions } from '#shared/class/model/questions.ts';
+  import { rightOptions } from '#shared/class/base/questions.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';

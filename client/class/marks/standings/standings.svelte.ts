@@ -1,6 +1,6 @@
 /** Where each student stands on each concept, after a meeting and its homework. */
-import type { Scope } from '#shared/class/model/evidence.ts';
-import type { Section } from '#shared/class/model/sections.ts';
+import type { Scope } from '#shared/class/base/activities.ts';
+import type { Section } from '#shared/class/base/sections.ts';
 import { LiveQuery } from '../../base/fetched.svelte.ts';
 import type { DashboardProps } from '../../base/class-model.svelte.ts';
 

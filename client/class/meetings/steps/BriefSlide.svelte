@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { SLIDES, type StepView } from '#shared/class/model/agenda.ts';
+  import { SLIDES, type StepView } from '#shared/class/meetings/agenda/agenda.ts';
   import type { BasePageProtocol } from '#client/protocol.ts';
   import { slidesIn } from '../../base/protocol-parts.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { traitsOf } from '#shared/class/model/step-traits.ts';
+  import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import Said from '#client/ui/parts/Said.svelte';

@@ -3,7 +3,7 @@
  * these steps. The dashboard and the projector each provide only their own, and so don't load the other's.
  */
 import { getContext, setContext, type Component } from 'svelte';
-import type { Scope } from '#shared/class/model/evidence.ts';
+import type { Scope } from '#shared/class/base/activities.ts';
 import type { AssignmentView, DashboardView } from '#shared/wire/class-view.ts';
 import type { DashboardProps } from '../../base/class-model.svelte.ts';
 import type { TicketResults } from './ticket/ticket-results.svelte.ts';

@@ -1,6 +1,11 @@
 /** The instructor's views of every kind of step. A kind or a view that is missing here is a compile error. */
-import type { MeetingStep, StepKind } from '#shared/class/model/agenda.ts';
+import type { MeetingStep, StepKind } from '#shared/class/meetings/agenda/agenda.ts';
 import { agendaStepName } from '../step-name.ts';
+import type { StepModule } from './step-views.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import { lectureFor } from '../meeting-list.ts';
+import type { Lecture, TeachingNotes } from '../../base/protocol-parts.ts';
+import { withOwnNotes, type StepNotes } from './step-notes.ts';
 import * as arrive from './arrive.svelte';
 import * as battles from './battles.svelte';
 import * as brief from './brief.svelte';
@@ -9,14 +14,9 @@ import * as end from './end.svelte';
 import * as missions from './missions.svelte';
 import * as play from './play.svelte';
 import * as slides from './slides.svelte';
-import type { StepModule } from './step-views.ts';
 import * as ticket from './ticket.svelte';
 import * as vote from './vote.svelte';
 import * as warmUp from './warm-up.svelte';
-import type { DashboardView } from '#shared/wire/class-view.ts';
-import { lectureFor } from '../meeting-list.ts';
-import type { Lecture, TeachingNotes } from '../../base/protocol-parts.ts';
-import { withOwnNotes, type StepNotes } from './step-notes.ts';
 
 const MODULES: { readonly [Kind in StepKind]: StepModule<Kind> } = {
   slides,

@@ -1,6 +1,6 @@
 /** Opens a new class, and stores its instructor token in this browser. */
-import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
-import type { ClassSettings } from '#shared/class/parts/rooms.ts';
+import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
+import type { ClassSettings } from '#shared/class/meetings/rooms/types.ts';
 import { askToPersist } from '#client/platform/browser/storage.ts';
 import { askOnce } from '#client/platform/net/ask-once.ts';
 import { accountProofFields, noteClassStarted } from '#client/accounts/campus-account.ts';

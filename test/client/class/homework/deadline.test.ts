@@ -2,15 +2,15 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import AssignmentPage from '#client/pages/AssignmentPage.svelte';
-import * as socket from '#client/platform/net/socket-interface.ts';
 import { classCredentials } from '#client/accounts/student-credentials.ts';
-import { keyOwnQuestion, withoutKey } from '#shared/class/model/questions.ts';
+import { keyOwnQuestion, withoutKey } from '#shared/class/base/questions.ts';
 import { lessonCard } from '#shared/host/class/assignment-views.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { FakeLine } from '../../support/fake-socket.ts';
 import { fakeWays } from '../../support/stand-ins.ts';
+import * as socket from '#client/platform/net/socket-interface.ts';
 
 const code = 'CLASS2';
 const MINUTE = 60_000;

@@ -5,12 +5,12 @@ import LastMeeting from '#client/class/marks/standings/LastMeeting.svelte';
 import { setHiddenOnScreen } from '#client/class/base/hidden.svelte.ts';
 import ClassConcepts from '#client/class/marks/standings/ClassConcepts.svelte';
 import { runningMistakes } from '#client/class/meetings/rooms/people.ts';
-import { AGENDAS, BATTLE_AGENDAS, minutesOf, withIds } from '#shared/class/model/agenda.ts';
+import { AGENDAS, BATTLE_AGENDAS, minutesOf, withIds } from '#shared/class/meetings/agenda/agenda.ts';
 import { agenda } from '../../support/agenda.ts';
 import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { paxos } from '../../support/class-protocols.ts';
 import { withOpeningDiscussions } from '#client/class/marks/standings/opening-discussions.ts';
-import { suggestedAgenda } from '#shared/class/parts/agenda.ts';
+import { suggestedAgenda } from '#shared/class/meetings/agenda/suggested-agenda.ts';
 
 afterEach(() => {
   cleanup();

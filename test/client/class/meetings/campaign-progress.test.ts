@@ -11,7 +11,7 @@ describe('campaignProgress', () => {
     const campaign = { nights: [judged, { number: 5, stars: null }] };
     const room = { protocol: 'paxos', campaign, phase: 'over', game: null };
     expect(campaignProgress(dashboard, (code) => ({ ...room, mission: code === 'B' ? mission : null }))).toEqual([
-      { room: 2, protocol: 'paxos', night: 5, finished: 1, nights: [judged] },
+      { room: 2, protocol: 'paxos', nightNumber: 5, finished: 1, nights: [judged] },
     ]);
   });
 });
@@ -23,7 +23,7 @@ describe('campaignAdvice', () => {
     [[6, 5], 1000, { kind: 'done' }],
     [[1], 0, { kind: 'time' }],
   ])('with %j nights finished and %j ms left, the advice is %j', (counts, left, advice) => {
-    const progress = counts.map((finished, i) => ({ room: i + 1, night: finished + 1, finished }));
+    const progress = counts.map((finished, i) => ({ room: i + 1, nightNumber: finished + 1, finished }));
     expect(campaignAdvice(outline, progress, left)).toEqual(advice);
   });
 });

@@ -6,7 +6,7 @@ import Nights from '#client/class/meetings/steps/missions.svelte';
 import PlayEditor from '#client/class/meetings/steps/PlayEditor.svelte';
 import Play from '#client/class/meetings/steps/play.svelte';
 import { stepViewsOf } from '#client/class/meetings/steps/table.ts';
-import type { GamesStatus, PlayStep } from '#shared/class/model/agenda.ts';
+import type { GamesStatus, PlayStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { dashboardRoom, fakeClass, type DashboardRoom } from '../../support/board.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { agenda } from '../../support/agenda.ts';

@@ -1,6 +1,5 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import * as files from '#client/platform/browser/save-file.ts';
 import DamagedRecords from '#client/class/people/records/DamagedRecords.svelte';
 import PersonalLinks from '#client/class/people/records/PersonalLinks.svelte';
 import RecordNotices from '#client/class/people/records/RecordNotices.svelte';
@@ -9,10 +8,11 @@ import { mergeSuggester } from '#client/class/people/records/suggested-merges.ts
 import { roomWithNames, rosterNames, withRosterNames } from '#client/class/people/roster-names.ts';
 import StudentDialog from '#client/class/whole/dashboard/students/StudentDialog.svelte';
 import StudentsTab from '#client/class/whole/dashboard/students/StudentsTab.svelte';
-import type { RecordView } from '#shared/class/students/records.ts';
+import type { RecordView } from '#shared/class/people/records/records.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { listed } from '../../../support/listed.ts';
 import { dashboardView, fakeModel, student } from '../../support/dashboard.ts';
+import * as files from '#client/platform/browser/save-file.ts';
 
 afterEach(() => {
   cleanup();

@@ -1,14 +1,14 @@
 /** Formulas and pictures in an instructor's text. */
 import { cleanup, render } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import * as assets from '#client/platform/browser/assets.ts';
 import OwnResults from '#client/class/marks/results/OwnResults.svelte';
 import Markdown from '#client/ui/parts/markdown/Markdown.svelte';
 import QuestionCard from '#client/learning/questions/QuestionCard.svelte';
 import SlidesEditor from '#client/class/meetings/steps/SlidesEditor.svelte';
-import { keyOwnQuestion } from '#shared/class/model/questions.ts';
+import { keyOwnQuestion } from '#shared/class/base/questions.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { eventually } from '../../../support/eventually.ts';
+import * as assets from '#client/platform/browser/assets.ts';
 
 // KaTeX refuses a page without a doctype, and this one has no server to fetch styles from.
 Object.defineProperty(document, 'compatMode', { value: 'CSS1Compat', configurable: true });

@@ -1,12 +1,17 @@
 /** Meetings' dates, the homework that follows a meeting, and the Meetings tab's summary of both. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { sittingAttendance, sparesAbsentees, understandingAt } from '#client/class/marks/results/results.ts';
-import { homeworkProgressOf } from '#client/class/meetings/term.ts';
+import {
+  homeworkProgressOf,
+  endCommand,
+  homeworkAfter,
+  sittingStatusOf,
+  usualDeadline,
+} from '#client/class/meetings/term.ts';
 import { deadlineInAWeek } from '#client/class/base/dates.ts';
-import { endCommand, homeworkAfter, sittingStatusOf, usualDeadline } from '#client/class/meetings/term.ts';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
 import { isFallingBehind } from '#shared/class/marks/gradebook.ts';
-import { splitMaterial } from '#shared/class/material/parts.ts';
+import { splitMaterial } from '#shared/class/material/pieces.ts';
 import { loadClass, saveClass } from '../../../support/class-material.ts';
 import { accepted, DAY, entry, STEPS, TermClass } from '../../../support/term-class.ts';
 

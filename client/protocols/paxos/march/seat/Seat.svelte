@@ -44,6 +44,7 @@
   import { standInNamer } from './stand-ins.ts';
   import { sentenceGap, sentences, uncapitalised } from '#client/ui/words/text.ts';
   import { isVanguards } from '#shared/protocols/paxos/forts.ts';
+  import { nightNumberOf } from '#shared/engine/room/campaign.ts';
 
   /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
   const desk: DeskProps<MarchView, MarchMove> = $props();
@@ -57,7 +58,8 @@
   const laptop = new MediaQuery('min-width: 62rem');
   // A different night creates a new component.
   const { play } = untrack(() => desk);
-  const { march, armies, mission: night = 1, level } = play.header;
+  const { march, armies, level } = play.header;
+  const nightNumber = nightNumberOf(play.header);
   const isFirstNight = march.night === 'first';
   const far = (isAcceptor(play.seat) ? proposersOf : acceptorsOf)(armies);
   /** Events from before the page opened are neither animated nor announced. */
@@ -169,7 +171,7 @@
   let isSealed = $state(hasSecret && play.view.lastSentAt === 0);
   /** The desk closes first, so that a late tap can't become a vote. */
   const isInCouncil = $derived(at.now >= (play.view.councilAt ?? Infinity) + ANNOUNCE_GRACE_MS);
-  const briefing = $derived(nightBriefing(cast, night));
+  const briefing = $derived(nightBriefing(cast, nightNumber));
   const guide = $derived.by(() => {
     const opening = general === null ? undefined : GENERAL_OPENING_TIPS[march.night];
     if (!hasMoved && letter === null && opening) return opening();
