@@ -13,7 +13,7 @@
   import { playableProtocols } from '../protocol.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
   import type { Reply } from '../platform/net/response.ts';
-  import { openRoom } from '../platform/net/join-requests.ts';
+  import { openRoom } from '../platform/net/open-room.ts';
   import { HAS_SERVER, HAS_SIGN_IN, withBase } from '../platform/browser/base.ts';
   import NeedsServer from '../ui/parts/NeedsServer.svelte';
   import Page from '../ui/parts/Page.svelte';
@@ -21,8 +21,8 @@
   import { goToRoom, preloadRoomPage } from '../platform/browser/navigation.ts';
   import BackLinks from './home/BackLinks.svelte';
   import JoinForm from './home/JoinForm.svelte';
-  import { recallAccount } from '../platform/net/campus-account.ts';
-  import OpenClass from '../class/dashboard/OpenClass.svelte';
+  import { recallAccount } from '../accounts/campus-account.ts';
+  import OpenClass from '../class/whole/dashboard/OpenClass.svelte';
   import Story from './home/Story.svelte';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { friendsSettings } from '#shared/engine/room/battle.ts';

@@ -1,37 +1,41 @@
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte';
-  import { loadedProtocolOf, classProtocols } from '../class/model/class-protocols.ts';
-  import WallRecess from '../class/steps/WallRecess.svelte';
-  import WallReplay from '../class/projector/WallReplay.svelte';
+  import { loadedProtocolOf, classProtocols } from '../class/base/class-protocols.ts';
+  import WallRecess from '../class/whole/projector/WallRecess.svelte';
+  import WallHomework, { projectedHomework } from '../class/homework/WallHomework.svelte';
+  import { provideProjectorPanels } from '../class/meetings/steps/panels.ts';
+  import WallReplay from '../class/meetings/projector/WallReplay.svelte';
   import { asTyped, inviteAddress } from '../platform/net/invite-address.svelte.ts';
   import WithAnyProtocol from '../ui/parts/WithAnyProtocol.svelte';
   import { playableProtocols } from '../protocol.ts';
   import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
-  import { titleOf, stepViewsOf } from '../class/steps/table.ts';
+  import { titleOf, stepViewsOf } from '../class/meetings/steps/table.ts';
   import { keepAwake } from '../platform/browser/wake-lock.ts';
-  import { ClassModel } from '../class/model/class-model.svelte.ts';
-  import { projectedNames, withRosterNames } from '../class/model/roster-names.ts';
+  import { ClassModel } from '../class/base/class-model.svelte.ts';
+  import { projectedNames, withRosterNames } from '../class/people/roster-names.ts';
   import { m } from '#messages';
   import { Connection } from '../platform/net/connection.svelte.ts';
-  import { openDashboardSocket } from '../platform/net/patched-socket.ts';
+  import { openDashboardSocket } from '../class/base/patched-socket.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { PolledValue } from '../ui/parts/ticking.svelte.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
-  import { StepNavigator } from '../class/dashboard/agenda/step-navigator.svelte.ts';
-  import { stepTimeLeft } from '../class/model/step-times.ts';
-  import { shortGameWords } from '../class/dashboard/games/session-words.ts';
-  import WallCode from '../class/projector/WallCode.svelte';
-  import RehearsalBadge from '../class/student/RehearsalBadge.svelte';
-  import { rehearsalOf } from '../class/meetings/rehearsal.ts';
-  import SittingDialog from '../class/meetings/SittingDialog.svelte';
-  import WallSeats from '../class/projector/WallSeats.svelte';
+  import { StepNavigator } from '../class/meetings/agenda/step-navigator.svelte.ts';
+  import { stepTimeLeft } from '../class/meetings/step-times.ts';
+  import { shortGameWords } from '../class/meetings/games/session-words.ts';
+  import WallCode from '../class/meetings/projector/WallCode.svelte';
+  import RehearsalBadge from '../class/meetings/rehearsal/RehearsalBadge.svelte';
+  import { rehearsalOf } from '../class/meetings/rehearsal/rehearsal.ts';
+  import SittingDialog from '../class/meetings/sittings/SittingDialog.svelte';
+  import WallSeats from '../class/meetings/projector/WallSeats.svelte';
   import { provideCast } from '../ui/parts/cast.ts';
   import { splitInstanceId } from '#shared/engine/judge/instances.ts';
   import { withFortName } from '../replay/viewer/forts.ts';
 
   /** The projector view for the class. It shows no controls, but responds to a presentation clicker. */
   let { credential }: { credential: Credential } = $props();
+
+  provideProjectorPanels({ projectedHomework, WallHomework });
 
   const protocols = classProtocols();
   // The model is created only once, because a different credential creates a new component.

@@ -11,11 +11,11 @@
   import { listed } from '../../ui/words/text.ts';
   import { homeworkAfter, sectionsToMeet, usualDeadline } from '../meetings/term.ts';
   import { watchMeeting } from '../meetings/watch-meeting.svelte.ts';
-  import type { DashboardProps } from '../model/class-model.svelte.ts';
-  import { classProtocols } from '../model/class-protocols.ts';
+  import type { DashboardProps } from '../base/class-model.svelte.ts';
+  import { classProtocols } from '../base/class-protocols.ts';
   import HomeworkForms from './HomeworkForms.svelte';
   import HomeworkProgress from './HomeworkProgress.svelte';
-  import LaptopNote from './LaptopNote.svelte';
+  import LaptopNote from './assign/LaptopNote.svelte';
   import { isOnlyPlay } from '#shared/class/meetings/agenda/step-traits.ts';
 
   /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */
@@ -42,9 +42,9 @@
     (hasNone ? homeworkAfter(view, null) : own).filter((one) => 'id' in one).slice(0, hasNone ? 1 : undefined),
   );
   const usual = $derived.by(() => {
-    const plan = watched.meeting;
-    if (!mayEdit || !hasNone || drafts.length > 0 || plan === null || isOnlyPlay(plan.steps)) return null;
-    return masterySet(conceptsTaught(protocolIn(protocols, plan).outline, plan.steps, meeting));
+    const agenda = watched.meeting;
+    if (!mayEdit || !hasNone || drafts.length > 0 || agenda === null || isOnlyPlay(agenda.steps)) return null;
+    return masterySet(conceptsTaught(protocolIn(protocols, agenda).outline, agenda.steps, meeting));
   });
   const toMeet = $derived(sectionsToMeet(view, meeting));
 

@@ -6,10 +6,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { PlayerHeader } from '#shared/engine/game/header.ts';
-  import { nightNumberOf } from '#shared/engine/room/campaign.ts';
   import Note from '../../ui/board/Note.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import { nightTitle } from '../../ui/words/nights.ts';
+  import { nightNumberOf } from '#shared/engine/room/campaign.ts';
 
   /** Opens a night of a campaign for the red army. `children` gives its job. */
   let { header, children }: { header: PlayerHeader; children: Snippet } = $props();

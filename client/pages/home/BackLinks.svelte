@@ -3,9 +3,9 @@
   import { HAS_SERVER, withBase } from '../../platform/browser/base.ts';
   import { m } from '#messages';
   import { isSoloCode } from '../../platform/net/solo-room-code.ts';
-  import { ownClasses } from '../../platform/net/instructor-credentials.ts';
-  import { lookUpCode } from '../../platform/net/join-requests.ts';
-  import { visitPath, forgetVisit, recentVisits, type RecentVisit } from '../../platform/net/recent-visits.ts';
+  import { ownClasses } from '../../accounts/instructor-credentials.ts';
+  import { lookUpCode } from '../../accounts/join-requests.ts';
+  import { visitPath, forgetVisit, recentVisits, type RecentVisit } from '../../accounts/recent-visits.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { backLinkWords } from '../../ui/words/back-link.ts';
 
@@ -23,12 +23,12 @@
       .slice(0, MAX_ROOMS),
   );
   /** A single link covers all classes that this browser leads, however old they are. */
-  const desks = $derived(
+  const dashboards = $derived(
     led.slice(0, 1).map((code): RecentVisit => {
       return { kind: 'desk', code, at: recent.find(({ kind }) => kind === 'desk')?.at ?? 0 };
     }),
   );
-  const visits = $derived([...rooms, ...desks].sort((a, b) => b.at - a.at));
+  const visits = $derived([...rooms, ...dashboards].sort((a, b) => b.at - a.at));
 
   onMount(() => {
     for (const { code } of rooms) if (!isSoloCode(code)) void dropIfGone(code);

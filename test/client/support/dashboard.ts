@@ -1,7 +1,7 @@
 /** A class as its instructor sees it, and a model of it that notes what it is asked. */
 import { agenda } from './agenda.ts';
 import { vi } from 'vitest';
-import type { ClassModel } from '#client/class/model/class-model.svelte.ts';
+import type { ClassModel } from '#client/class/base/class-model.svelte.ts';
 import type { ClassCommand } from '#shared/class/whole/types.ts';
 import type { SeatPlace, Student } from '#shared/class/base/people.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
@@ -31,7 +31,7 @@ export const STUDENTS = [
   student('s5', 'Eve'),
 ];
 
-export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
+export function dashboardView(rest: Partial<DashboardView> = {}): DashboardView {
   return {
     role: 'instructor',
     code: 'K7Q4MX',

@@ -3,8 +3,8 @@ import { agenda } from './agenda.ts';
 import { cleanup, fireEvent, render, screen, within } from './render.ts';
 import { tick } from 'svelte';
 import { vi } from 'vitest';
-import type { ClassModel } from '#client/class/model/class-model.svelte.ts';
-import SessionsBoard from '#client/class/dashboard/games/SessionsBoard.svelte';
+import type { ClassModel } from '#client/class/base/class-model.svelte.ts';
+import SessionsBoard from '#client/class/meetings/games/SessionsBoard.svelte';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { writeRecord } from '#shared/engine/game/record.ts';
@@ -60,7 +60,7 @@ export const student = (name: string, called: string | null): StudentOfClass => 
   listed: false,
 });
 
-export const desk = (rest: Partial<DashboardView> = {}): DashboardView => ({
+export const dashboard = (rest: Partial<DashboardView> = {}): DashboardView => ({
   role: 'instructor',
   code: 'CLASS1',
   locked: false,
@@ -96,7 +96,7 @@ function keeper(...rooms: readonly RoomView[]): ClassModel {
       asked.push({ name, request, answer: resolve });
     });
   return {
-    view: desk(),
+    view: dashboard(),
     status: { state: 'online' },
     may: () => true,
     request: request as ClassModel['request'],

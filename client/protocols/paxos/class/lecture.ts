@@ -1,6 +1,6 @@
 import type { MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { quorumOf } from '#shared/engine/game/seats.ts';
-import type { Lecture, MeetingTheme } from '#client/class/model/protocol-parts.ts';
+import type { Lecture, MeetingTheme } from '#client/class/base/protocol-parts.ts';
 import { m } from '#messages';
 import {
   beginsAtLongLetter,
@@ -99,7 +99,7 @@ export const lecture: Lecture = {
   sequel: { title: m.plan_multi, steps: multiPaxosSteps, homework: multiPaxosHomework },
   themeOf,
   task: (armies) => [m.wall_task(), m.wall_task_quorum({ quorum: quorumOf(armies), armies }), m.wall_task_roles()],
-  missions: { wait: m.now_missions_wait, may: m.now_missions_may },
+  nightsAdvice: { wait: m.now_missions_wait, may: m.now_missions_may },
   terms: {
     heading: m.glossary_paxos,
     rows: [

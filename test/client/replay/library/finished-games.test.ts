@@ -2,9 +2,9 @@
 import { isMistake } from '#shared/engine/game/verdict.ts';
 import { cleanup, OFFERED_PROTOCOLS, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { instructorReviewOf } from '#client/class/rooms/review.ts';
-import RoomsBoard from '#client/class/rooms/RoomsBoard.svelte';
-import { updateSummary, newSummaryFold } from '#client/class/rooms/room-summary.ts';
+import { instructorReviewOf } from '#client/class/meetings/rooms/review.ts';
+import RoomsBoard from '#client/class/meetings/rooms/RoomsBoard.svelte';
+import { updateSummary, newSummaryFold } from '#client/class/meetings/rooms/room-summary.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { hasMistakes } from '#client/replay/library/games.ts';
 import { library } from '#client/replay/library/library.ts';
@@ -23,11 +23,11 @@ import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { headerFor } from '../../../support/play.ts';
-import { deskRoom, fakeClass, hostedRoom } from '../../support/board.ts';
+import { dashboardRoom, fakeClass, hostedRoom } from '../../support/board.ts';
 import { PLAYING } from '../../support/agenda.ts';
 import { inView } from '../../support/stand-ins.ts';
 import { gameOf, sessionOf } from '../../support/replays.ts';
-import { answerAll, begin, desk, end, open, played, settled, student } from '../../support/sessions-board.ts';
+import { answerAll, begin, dashboard, end, open, played, settled, student } from '../../support/sessions-board.ts';
 
 const rooms = [];
 beforeEach(begin);
@@ -51,7 +51,7 @@ function finished(name, change = (events) => events) {
 }
 
 async function row({ text, verdict, extent }, players = {}, students = []) {
-  open(desk({ played: played(1), students }));
+  open(dashboard({ played: played(1), students }));
   await answerAll(() => ({ ok: true, text, players, verdict: { session: 'g1', verdict, extent } }));
   return within(screen.getByRole('list', { name: /Games played|对局/ })).getByRole('listitem').textContent;
 }
@@ -60,7 +60,7 @@ async function roomCard({ record: { header, events }, verdict, extent }, { phase
   const { game } = hostedRoom('ROOM01', { phase });
   const rest = { game: { ...game, header: { ...header, level: 'exam' } }, lesson, ...protocolField(header) };
   const shown = phase === 'over' ? events : events.filter(({ type }) => type !== 'ended');
-  const room = await deskRoom('ROOM01', { phase, events: shown, rest });
+  const room = await dashboardRoom('ROOM01', { phase, events: shown, rest });
   rooms.push(room);
   await waitFor(() => expect(room.model.watch).not.toBeNull());
   if (phase === 'over') room.line.send('verdict', { session: 'g-ROOM01', verdict, extent });

@@ -4,7 +4,7 @@ import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
-import AgendaEditor from '#client/class/dashboard/agenda/AgendaEditor.svelte';
+import AgendaEditor from '#client/class/meetings/agenda/AgendaEditor.svelte';
 import JoinForm from '#client/pages/home/JoinForm.svelte';
 import { EditedLesson } from '#client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
 import PlainField from '#client/learning/lessons/form/PlainField.svelte';
@@ -13,7 +13,7 @@ import { findJoinCode } from '#shared/wire/altered-links.ts';
 import { shortcutOf } from '#client/replay/viewer/keys.ts';
 import { readScript } from '#client/game/room/settings/script-text.ts';
 import WishFields from '#client/protocols/paxos/WishFields.svelte';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { fakeWays } from '../../support/stand-ins.ts';
 
@@ -39,7 +39,7 @@ describe('typing with an input method (IME)', () => {
   });
 
   test('the Escape that cancels a composition doesn’t close the dialog', async () => {
-    const view = deskView();
+    const view = dashboardView();
     const meeting = { ...view.meetings[0], steps: view.agenda.steps };
     render(AgendaEditor, { model: fakeModel(view).model, view, meeting, onclose: vi.fn() });
     const closes = (press: object) => fireEvent.keyDown(screen.getByRole('dialog'), { key: 'Escape', ...press });

@@ -2,7 +2,6 @@
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
-  import { nightNumberOf } from '#shared/engine/room/campaign.ts';
   import { mayAccuse } from '#shared/protocols/paxos/march/decide.ts';
   import { fortStepsOf, type MarchMove } from '#shared/protocols/paxos/march/events.ts';
   import { atFort, ANNOUNCE_GRACE_MS, RAID_MS } from '#shared/protocols/paxos/march/header.ts';
@@ -45,6 +44,7 @@
   import { standInNamer } from './stand-ins.ts';
   import { sentenceGap, sentences, uncapitalised } from '#client/ui/words/text.ts';
   import { isVanguards } from '#shared/protocols/paxos/forts.ts';
+  import { nightNumberOf } from '#shared/engine/room/campaign.ts';
 
   /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
   const desk: DeskProps<MarchView, MarchMove> = $props();
