@@ -21,7 +21,7 @@ export const LAYERS = {
   'client/replay': 'judge < library < viewer < debrief',
   'client/game': 'model < seat < red-army < room < dawn < match',
   'client/learning': 'progress questions < lessons < practice puzzles < course workshop',
-  'client/class': 'base < people < evidence < meetings < homework < marks < recap material < whole',
+  'client/class': SUBJECTS,
   'client/protocols': '*',
 };
 

@@ -51,14 +51,14 @@
       if (tooLarge !== null) return refuse(agendaFaultWords(tooLarge));
       const read = readAgendaFile(protocols, new Uint8Array(await file.arrayBuffer()));
       if (!read.ok) return refuse(agendaFaultWords(read.fault));
-      const isLate = view.agenda.elapsed !== null && read.plan.protocol !== protocolIdOf(view.settings.room);
-      if (isLate) return refuse(m.plan_file_begun({ protocol: protocolIn(protocols, read.plan).cast.title() }));
+      const isLate = view.agenda.elapsed !== null && read.agenda.protocol !== protocolIdOf(view.settings.room);
+      if (isLate) return refuse(m.plan_file_begun({ protocol: protocolIn(protocols, read.agenda).cast.title() }));
       for (const data of Object.values(read.pictures)) {
         say(m.picture_sending());
         const reply = await upload(data);
         if (!reply.ok) return refuse(refusalWords(reply));
       }
-      onload(read.plan);
+      onload(read.agenda);
     } catch {
       refuse(m.file_unread());
     }
