@@ -221,8 +221,8 @@ describe.each(RELEASES.map((one) => [one.number, one] as const))('release %s', (
         version >= 2 && (value?.slides ?? value?.options)
           ? { ...value, rich: value.rich === false ? undefined : true }
           : value;
-      const plan = { protocol, steps: JSON.parse(JSON.stringify(steps), inClass), lessons };
-      expect(differences({ ok: true, plan, pictures }, readAgendaFile(PROTOCOLS, bytes), 'plan')).toEqual([]);
+      const agenda = { protocol, steps: JSON.parse(JSON.stringify(steps), inClass), lessons };
+      expect(differences({ ok: true, agenda, pictures }, readAgendaFile(PROTOCOLS, bytes), 'plan')).toEqual([]);
     });
   }
 

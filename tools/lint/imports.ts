@@ -56,7 +56,9 @@ function againstSubjects(files: Import): string | undefined {
 }
 
 function outsideSubjects([from]: Import): string | undefined {
-  return /^(shared|shared\/host|client)\/class\/[^/]+$/.test(from) ? 'Move the file into the folder of its subject.' : undefined;
+  return /^(shared|shared\/host|client)\/class\/[^/]+$/.test(from)
+    ? 'Move the file into the folder of its subject.'
+    : undefined;
 }
 
 function intoProtocol([from, to]: Import): string | undefined {

@@ -23,6 +23,7 @@ import { withEvent } from '../../support/class-state.ts';
 import { unionMembers, fieldsOf } from '../../support/union-members.ts';
 import { parseLesson } from '#shared/protocols/paxos/lessons/files/parse.ts';
 import { PARTS_BY_SUBJECT } from '#shared/class/whole/parts.ts';
+import { withNamesInFiles } from './field-names.ts';
 
 const ROOMS = ['room', 'attempt', 'campaign', 'mission', 'aided', 'series', 'match', 'versions'];
 const EARLY_CLASSES = ['class', 'term'];
@@ -41,27 +42,6 @@ const eventsOf = <Event>(name: string): readonly Event[] =>
 const written = (state: unknown): string =>
   `${JSON.stringify(state, (_, value: unknown) => (value instanceof Map || value instanceof Set ? [...value] : value), 1)}\n`;
 
-/** The files were written when these fields of a class had other names. */
-const NAMES_IN_FILES = {
-  sitting: 'meeting',
-  agenda: 'plan',
-  pastAgendas: 'plans',
-  taughtAgendas: 'taught',
-  present: 'students',
-  personCount: 'people',
-  arrivalCount: 'arrived',
-  ownerTokenHash: 'link',
-  polls: 'asks',
-  progressSheets: 'sheets',
-  closedActivities: 'closed',
-  games: 'played',
-  gradebook: 'marking',
-  topics: 'labels',
-  termStart: 'start',
-  nights: 'missions',
-  agendaEdits: 'planEdits',
-};
-
 /** The order of a class's fields follows that of its parts, and means nothing, so the file keeps its own. */
 async function expectClass(name: string, state: object): Promise<void> {
   const file = fileOf(`${name}.state.json`);
@@ -69,8 +49,7 @@ async function expectClass(name: string, state: object): Promise<void> {
     key,
     undefined,
   ]);
-  const fields = Object.entries(state).map(([field, value]) => [NAMES_IN_FILES[field] ?? field, value]);
-  await expect(written(Object.fromEntries([...order, ...fields]))).toMatchFileSnapshot(file);
+  await expect(written({ ...Object.fromEntries(order), ...withNamesInFiles(state) })).toMatchFileSnapshot(file);
 }
 
 test.each(ROOMS)('the log of a room still loads: %s', async (name) => {

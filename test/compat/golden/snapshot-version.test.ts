@@ -9,6 +9,7 @@ import { assignmentViews } from '#shared/host/class/homework/assignment-views.ts
 import { SNAPSHOT_VERSION } from '#shared/host/class/whole/snapshots.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { withEvent } from '../../support/class-state.ts';
+import { withNamesInFiles } from './field-names.ts';
 
 /**
  * For each version: a digest of what snapshots hold after every line of the golden logs, and how many lines of each log it
@@ -41,7 +42,12 @@ function digestOf(lines) {
     for (const line of linesOf(name).slice(0, lines[i])) {
       state = withEvent(state, JSON.parse(line));
       const shelves = scopesOf(state).map((scope) => workToArchive(ALL_PROTOCOLS, state, scope));
-      hash.update(JSON.stringify([state, shelves, assignmentViews(ALL_PROTOCOLS, state), peopleIn(state)], ordered));
+      hash.update(
+        JSON.stringify(
+          [withNamesInFiles(state), shelves, assignmentViews(ALL_PROTOCOLS, state), peopleIn(state)],
+          ordered,
+        ),
+      );
     }
   }
   return hash.digest('hex').slice(0, 16);

@@ -107,6 +107,7 @@ const teaching: Trade = async (client, socket) => {
   const { pin } = await ask('offerPin', { code, token: pupil.token });
   await ask('pair', { code, token: newToken(), pin });
   await ask('namesake', { code, token: pupil.token });
+  await ask('dropName', { code, token: pupil.token });
   await ask('nudge', { student: 's1' });
   await ask('hint', { student: 's1' });
   await ask('nameStudent', { student: 's1', name: 'other' });

@@ -91,7 +91,7 @@ test.each([
     const source = { kind: 'question', topic, seed: 'g 1', option };
     const work = { activities: {}, evidence: [{ concept: 'knowing', right: false, helped: false, source }] };
     const portfolio = new Map([['assignment 1', new Map([['p1', work]])]]);
-    const state = { portfolio, assignments: [], worksheets: new Map(), played: [] };
+    const state = { portfolio, assignments: [], worksheets: new Map(), games: [] };
     const { evidence } = studentMarksView(PROTOCOLS, state, { assignment: 1 }, 'p1');
     const { container } = render(EvidenceList, { evidence });
     await waitFor(() => expect(container.textContent).toMatch(words));

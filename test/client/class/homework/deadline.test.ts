@@ -45,6 +45,7 @@ const answers = {
     return { ok: true, assignment: { ...card, ...server.more, ...(!card.open && server.own && { extended: true }) } };
   },
   beginWorksheet: admit,
+  dropName: () => ({ ok: true }),
   attempt: admit,
   worksheet({ command }) {
     const deadline = deadlineFor(true);

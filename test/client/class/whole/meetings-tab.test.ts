@@ -155,7 +155,7 @@ test('“Teach this first” swaps two meetings’ topics, protocols, steps and 
   await press(/^Teach this first/);
   expect(stored(1)).toMatchObject({ topic: 'a', protocol: 'raft', steps });
   expect(stored('a')).toMatchObject({ topic: 'One', protocol: 'paxos', steps: [...STEPS, SLIDE] });
-  expect(state().plan.at).toBe(0);
+  expect(state().agenda.at).toBe(0);
   await soon(() => expect([edits(1).value, edits('a').value?.steps]).toEqual([null, [SLIDE]]));
 });
 
@@ -164,7 +164,7 @@ test.each([
   ['a class that has met', [next(1)]],
 ])('the five-week unit is added only once to %s, even if a second, stale page adds it again', async (_, before) => {
   const { teach, state } = await open(null, before);
-  const plan = withIds(state().plan.steps);
+  const plan = withIds(state().agenda.steps);
   const view = dashboardView({
     meeting: state().sitting,
     meetings: meetingSummaries(state()),

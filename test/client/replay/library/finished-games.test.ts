@@ -132,9 +132,9 @@ describe('a mistake is attributed to the player, or to the bot if one had taken 
 
   test('in the list of games', async () => {
     const named = [{ m1: 's1' }, [student('s1', 'Ada')]];
-    expect(await row(own, ...named)).toMatch(/1 mistake\. Ada /);
+    expect(await row(own, ...named)).toMatch(/Ada proposed 07:00.* 1 mistake\./);
     cleanup();
-    expect(await row(covered, ...named)).toMatch(/1 mistake\. [^.]*bot/i);
+    expect(await row(covered, ...named)).toMatch(/bot[^.]* proposed 07:00.* 1 mistake\./i);
   });
 
   test('in a running game', () => {

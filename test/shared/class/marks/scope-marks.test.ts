@@ -29,7 +29,7 @@ class Course {
 
   constructor(earlier?: readonly ClassEvent[]) {
     if (earlier) this.log({ type: 'opened', ...OPENING }, { type: 'planned', steps: STEPS }, ...earlier);
-    else this.#take(decideClassInternal(PROTOCOLS, NO_CLASS, { type: 'open', ...OPENING, plan: STEPS }, 9));
+    else this.#take(decideClassInternal(PROTOCOLS, NO_CLASS, { type: 'open', ...OPENING, agenda: STEPS }, 9));
     this.log(...['s1', 's2', 's3'].map((student) => ({ type: 'arrived', student, token: student }) as const));
   }
 

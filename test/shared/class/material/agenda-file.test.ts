@@ -37,7 +37,7 @@ test.each([
   ['in UTF-16 BE without a mark', Buffer.from(TEXT, 'utf16le').swap16()],
   ['with a lesson that no step plays', changed({ lessons: [lesson, oneOfficer] })],
 ])('an agenda file is read correctly %s', (_, content) => {
-  expect(read(content)).toEqual({ ok: true, plan: PLAN, pictures: {} });
+  expect(read(content)).toEqual({ ok: true, agenda: PLAN, pictures: {} });
 });
 
 test('a file has no ids, and one written by hand may leave out the minutes, protocol and lessons', () => {
@@ -46,7 +46,7 @@ test('a file has no ids, and one written by hand may leave out the minutes, prot
   );
   expect(read('{ "format": "three-armies-plan", "version": 1, "steps": [{ "kind": "end", "id": 7 }] }')).toEqual({
     ok: true,
-    plan: { protocol: 'paxos', steps: [{ kind: 'end', minutes: null }], lessons: [] },
+    agenda: { protocol: 'paxos', steps: [{ kind: 'end', minutes: null }], lessons: [] },
     pictures: {},
   });
 });
@@ -63,15 +63,15 @@ describe('pictures and formulas in an agenda file', () => {
   ];
 
   test('are off in version 1, and on in version 2', () => {
-    expect(read(changed({ version: 1, steps })).plan.steps).toEqual(steps);
-    expect(read(changed({ steps })).plan.steps).toEqual(rich);
+    expect(read(changed({ version: 1, steps })).agenda.steps).toEqual(steps);
+    expect(read(changed({ steps })).agenda.steps).toEqual(rich);
   });
 
   test('survive saving and loading alongside plain-text steps, and unused pictures are dropped', () => {
-    const plan = { ...PLAN, steps: [...PLAN.steps, ...rich] };
-    expect(read(writeAgendaFile(plan, { [id]: data, unused: '' }))).toEqual({
+    const agenda = { ...PLAN, steps: [...PLAN.steps, ...rich] };
+    expect(read(writeAgendaFile(agenda, { [id]: data, unused: '' }))).toEqual({
       ok: true,
-      plan,
+      agenda,
       pictures: { [id]: data },
     });
   });

@@ -50,8 +50,8 @@ describe('the agendas', () => {
   );
 
   test('a class opens with the requested agenda, or else with the default agenda that old stored logs rely on', () => {
-    const opened = (plan?: typeof AGENDAS.free) => {
-      const decision = decideClassInternal(PROTOCOLS, NO_CLASS, { ...OPENED, type: 'open', plan }, 1);
+    const opened = (agenda?: typeof AGENDAS.free) => {
+      const decision = decideClassInternal(PROTOCOLS, NO_CLASS, { ...OPENED, type: 'open', agenda }, 1);
       return after(NO_CLASS, decision.ok ? decision.events : []).agenda.steps;
     };
     expect(opened(AGENDAS.free)).toEqual(AGENDAS.free);

@@ -33,7 +33,7 @@ function played(state, count) {
   const present = [...state.present.keys()];
   const [room] = state.rooms;
   return Array.from({ length: count }).reduce((now) => {
-    const after = now.missions.has(room) ? `game ${(games += 1)}` : null;
+    const after = now.nights.has(room) ? `game ${(games += 1)}` : null;
     return internal(now, { type: 'next-mission', room, after, present });
   }, state);
 }

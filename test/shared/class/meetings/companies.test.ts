@@ -23,7 +23,10 @@ function taught(state, command) {
 const internal = (state, command) =>
   decideClassInternal(PROTOCOLS, state, command, 100).events.reduce(withEvent, state);
 const arrived = (state, count) =>
-  Array.from({ length: count }).reduce((now) => internal(now, { type: 'arrive', token: `t${now.arrived}` }), state);
+  Array.from({ length: count }).reduce(
+    (now) => internal(now, { type: 'arrive', token: `t${now.arrivalCount}` }),
+    state,
+  );
 const opened = (count) =>
   arrived(taught(NO_CLASS, { type: 'set-steps', steps: AGENDAS[20], protocol: COMMIT.protocol }), count);
 const seated = (count) => taught(opened(count), { type: 'seat', all: false });

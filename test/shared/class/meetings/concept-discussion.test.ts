@@ -36,7 +36,7 @@ function after(state, command) {
   return decision.ok ? decision.events.reduce(evolve, state) : expect.fail(decision.code);
 }
 
-const walk = (state, ...path) => path.reduce((now, to) => after(now, { type: 'go', from: now.plan.at, to }), state);
+const walk = (state, ...path) => path.reduce((now, to) => after(now, { type: 'go', from: now.agenda.at, to }), state);
 const questionIn = (state) => currentDiscussion(state)?.question;
 const withVote = (state) =>
   evolve(state, { type: 'discussion-voted', student: 's1', option: questionIn(state).options[0].id });
@@ -96,7 +96,7 @@ describe('a discussion of a concept', () => {
   });
 
   test('is left out of the agenda that is suggested for the next meeting', () => {
-    expect(after(given(), { type: 'next-meeting', from: 1 }).plan.steps).toEqual([ARRIVE, END]);
+    expect(after(given(), { type: 'next-meeting', from: 1 }).agenda.steps).toEqual([ARRIVE, END]);
   });
 
   test.each([
@@ -111,7 +111,7 @@ describe('a discussion of a concept', () => {
   test('is kept in a plan file, which says at which step a concept belongs to another protocol', () => {
     const reread = (protocol) =>
       readAgendaFile(PROTOCOLS, Buffer.from(writeAgendaFile({ protocol, steps: planOn('choosing'), lessons: [] })));
-    expect(reread('paxos').plan.steps[1]).toEqual({ kind: 'discuss', minutes: 5, concept: 'choosing' });
+    expect(reread('paxos').agenda.steps[1]).toEqual({ kind: 'discuss', minutes: 5, concept: 'choosing' });
     expect(reread('raft').fault).toMatchObject({ code: 'other-concept', path: [1] });
   });
 });

@@ -13,8 +13,8 @@ const planWith = (fields = {}) => [
 ];
 const homework = (...puzzles) => ({ title: null, until: null, task: { kind: 'puzzles', puzzles } });
 
-function classOf(plan) {
-  const opening = { type: 'open', code: 'K7Q4MX', link: 'link', passphrase: '', settings: CLASS_DEFAULTS, plan };
+function classOf(agenda) {
+  const opening = { type: 'open', code: 'K7Q4MX', link: 'link', passphrase: '', settings: CLASS_DEFAULTS, agenda };
   let state = decideClassInternal(PROTOCOLS, NO_CLASS, opening, 9).events.reduce(withEvent, NO_CLASS);
   state = withEvent(state, { type: 'arrived', student: 's1', token: 's1' });
   function teach(command): void {

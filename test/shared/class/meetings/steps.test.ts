@@ -43,7 +43,7 @@ function after(state, command) {
   return decision.ok ? decision.events.reduce(withEvent, state) : expect.fail(decision.code);
 }
 
-const walk = (state, ...path) => path.reduce((now, to) => after(now, { type: 'go', from: now.plan.at, to }), state);
+const walk = (state, ...path) => path.reduce((now, to) => after(now, { type: 'go', from: now.agenda.at, to }), state);
 
 describe('going forwards and back', () => {
   const start = given(planOf('arrive slides missions discuss play ticket end'));
@@ -63,13 +63,13 @@ describe('going forwards and back', () => {
     [[2, 3, 4, 3, 2, 3, 4], 'on'],
     [[6, 4], 'none'],
   ])('after visiting the agenda steps %j, the state of the games is %s', (path, games) => {
-    expect(gamesStatus(walk(start, ...path).plan)).toBe(games);
+    expect(gamesStatus(walk(start, ...path).agenda)).toBe(games);
   });
 
   test('looking through the agenda before anybody has come finishes no step', () => {
     const previewed = walk(given(start.agenda.steps, 0), 1, 2, 3, 2, 1, 0);
     const begun = evolveClass(PROTOCOLS, previewed, { type: 'arrived', student: 's1', token: 't' });
-    expect(walk(begun, 1, 2)).toMatchObject({ rooms: ['R0'], plan: { at: 2 } });
+    expect(walk(begun, 1, 2)).toMatchObject({ rooms: ['R0'], agenda: { at: 2 } });
   });
 
   test('students who come after the instructor has gone back from empty games are seated', () => {
@@ -84,14 +84,14 @@ describe('going forwards and back', () => {
   test('a room opens for those who came while the games were paused', () => {
     const late = ['a', 'b', 'c', 'd', 'e'].map((student) => ({ type: 'arrived', student, token: student }));
     const resumed = walk(late.reduce(withEvent, walk(start, 4, 3)), 4);
-    expect([...resumed.students.values()].filter(({ place }) => place === null)).toEqual([]);
+    expect([...resumed.present.values()].filter(({ place }) => place === null)).toEqual([]);
   });
 
   test('back at the start, the meeting has not begun unless somebody has done something', () => {
     const voting = walk(given(planOf('arrive vote end')), 1);
     const reveal = { type: 'advance-discussion', discussion: 1, stage: 'revealed', skip: true };
     const previewed = walk(after(voting, reveal), 2, 0);
-    expect(previewed).toMatchObject({ term: { began: null }, plan: { since: null, finished: [] } });
+    expect(previewed).toMatchObject({ term: { began: null }, agenda: { since: null, finished: [] } });
     expect(walk(previewed, 1).discussions).toMatchObject([{ number: 1, stage: 'first-vote' }]);
     const change = { type: 'set-steps', steps: AGENDAS[50], protocol: 'two-phase-commit' };
     expect(decided(previewed, change).ok).toBe(true);
@@ -104,7 +104,7 @@ describe('going forwards and back', () => {
   test('a first step with games waits until they are started', () => {
     const steps = [step('missions', { id: 'first' }), step('end')];
     const replaced = after(walk(start, 1, 0), { type: 'set-steps', steps });
-    expect([given(steps), replaced, walk(replaced, 0)].map(({ plan }) => gamesStatus(plan))).toEqual([
+    expect([given(steps), replaced, walk(replaced, 0)].map(({ agenda }) => gamesStatus(agenda))).toEqual([
       'none',
       'none',
       'on',
@@ -113,7 +113,10 @@ describe('going forwards and back', () => {
 
   test('a hold on starting the next night survives going back and pausing, but ends at a later step', () => {
     const held = after(walk(start, 2), { type: 'hold-nights', on: true });
-    expect([walk(held, 1, 0, 1, 2), walk(held, 1, 3)].map(({ plan }) => plan.nightsHeld)).toEqual([true, undefined]);
+    expect([walk(held, 1, 0, 1, 2), walk(held, 1, 3)].map(({ agenda }) => agenda.nightsHeld)).toEqual([
+      true,
+      undefined,
+    ]);
   });
 
   test('a repeated request takes one step, and does not restart a running game', () => {
@@ -124,7 +127,7 @@ describe('going forwards and back', () => {
   });
 
   test('slides begin with the first, and with the last on the way back', () => {
-    expect([walk(start, 1).plan.slide, walk(start, 2, 1).plan.slide]).toEqual([0, 2]);
+    expect([walk(start, 1).agenda.slide, walk(start, 2, 1).agenda.slide]).toEqual([0, 2]);
     expect(decided(walk(start, 1), { type: 'slide', slide: 3 })).toEqual({ ok: false, code: 'unknown-step' });
   });
 });
@@ -136,7 +139,7 @@ describe('a step in which everyone plays', () => {
     const first = walk(given([step('arrive'), step('play', { settings })], 8), 1);
     expect(first).toMatchObject({ rooms: ['R0', 'R1'], settings: { room: { armies: 2 } } });
     const second = walk(evolveClass(PROTOCOLS, first, { type: 'played', room: 'R0', session: 'x' }), 1);
-    expect(second.students.get('s0').place.seat).not.toBe(first.students.get('s0').place.seat);
+    expect(second.present.get('s0').place.seat).not.toBe(first.present.get('s0').place.seat);
   });
 
   test("never changes the meeting's protocol", () => {
@@ -157,17 +160,17 @@ describe('editing the agenda', () => {
   const edited = (...steps) => after(paused, { type: 'set-steps', steps });
 
   test('keeps the class at its step, with its games paused', () => {
-    const { plan } = edited(arrive, step('vote', { id: 'new' }), slides, missions);
-    expect([plan.at, plan.slide, gamesStatus(plan)]).toEqual([2, 2, 'paused']);
+    const { agenda } = edited(arrive, step('vote', { id: 'new' }), slides, missions);
+    expect([agenda.at, agenda.slide, gamesStatus(agenda)]).toEqual([2, 2, 'paused']);
   });
 
   test('resets the current slide and games if the edit removed them', () => {
-    const { plan } = edited(arrive, { ...slides, slides: ['only'] });
-    expect([plan.slide, gamesStatus(plan)]).toEqual([0, 'none']);
+    const { agenda } = edited(arrive, { ...slides, slides: ['only'] });
+    expect([agenda.slide, gamesStatus(agenda)]).toEqual([0, 'none']);
   });
 
   test('refuses an edit that was made to another agenda than the present one', () => {
-    const seen = shownAgenda(paused.plan).steps;
+    const seen = shownAgenda(paused.agenda).steps;
     const command = { type: 'set-steps', steps: seen.slice(0, -1), replaces: digestOf(seen) };
     expect(decided(after(paused, command), command)).toEqual({ ok: false, code: 'unknown-step' });
   });
@@ -207,9 +210,9 @@ test("the next meeting keeps the instructor's notes, but not questions whose ans
     step('missions', { notes: 'Mine' }),
     step('ticket', { questions: [QUESTION] }),
   ];
-  const { plan } = after(given(steps), { type: 'next-meeting', from: 1 });
-  expect(plan.steps).toEqual([step('arrive'), step('missions', { notes: 'Mine', minutes: 9 }), step('ticket')]);
-  expect(plan.previous).toEqual(steps);
+  const { agenda } = after(given(steps), { type: 'next-meeting', from: 1 });
+  expect(agenda.steps).toEqual([step('arrive'), step('missions', { notes: 'Mine', minutes: 9 }), step('ticket')]);
+  expect(agenda.previous).toEqual(steps);
 });
 
 describe('a stored agenda in the old format of rounds', () => {

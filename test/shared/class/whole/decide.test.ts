@@ -292,7 +292,7 @@ test('settings, locking and a new link are logged as events, and a no-op is not'
     ...ruled(given(), { type: 'lock', on: true }),
     ...events(decideClassInternal(PROTOCOLS, given(), { type: 'relink', link: 'new' })),
   ].reduce(withEvent, given());
-  expect(after).toMatchObject({ locked: true, link: 'new' });
+  expect(after).toMatchObject({ locked: true, ownerTokenHash: 'new' });
   refused(decideClass(PROTOCOLS, after, { type: 'remove', student: 's1' }, around()), 'unknown-student');
 });
 
