@@ -23,6 +23,7 @@ import type {
 } from '#shared/wire/shares.ts';
 import { hashToken } from '../system/random-ids.ts';
 import { gameAccessFor, finishedGameView, type ShareDeps } from './replay-links.ts';
+import { isMeetingPseudonym } from '#shared/class/base/people.ts';
 
 /**
  * The most games that are read for a list, since a large class has thousands. Older ones are listed unread until a search
@@ -41,7 +42,7 @@ export async function listGames(
   if (classroom === null || who === null) return refused('bad-token');
   const { state, personalData, access } = classroom;
   const teacher = teacherByToken(state, hashToken(token));
-  const own = personalData.deviceWith(hashToken(token))?.own.pseudonyms.filter((one) => one.startsWith('s')) ?? [];
+  const own = personalData.deviceWith(hashToken(token))?.own.pseudonyms.filter(isMeetingPseudonym) ?? [];
   const isTheirs = ({ room }: PlayedGame): boolean =>
     teacher
       ? access.seesGamesIn(teacher, room)

@@ -4,7 +4,7 @@ import { stripPseudonyms, type RecordEvent } from '#shared/engine/game/record.ts
 import type { PlayerEvent } from '#shared/engine/game/redact.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
-import { DAY_MS } from '#shared/host/class/base/days.ts';
+import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 import { memberWith } from '#shared/engine/room/parts/members.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import {

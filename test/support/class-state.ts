@@ -1,6 +1,6 @@
 /** The state of a class, for tests of its decisions and its fold. */
 import type { ClassSettings } from '#shared/class/meetings/rooms/types.ts';
-import { questionSet } from '#shared/class/homework/assignments.ts';
+import { questionSet } from '#shared/class/homework/task-presets.ts';
 import { evolveClass } from '#shared/class/whole/class.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
 import { conceptsOf } from '#shared/learning/questions/concepts.ts';

@@ -2,8 +2,7 @@
 import type { LocalTime, Material } from '#shared/class/material/material.ts';
 import type { MeetingDate } from '#shared/class/meetings/meeting.ts';
 import { LATEST_TIME, localTime } from '../../platform/browser/local-time.ts';
-
-const DAY_MS = 86_400_000;
+import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 
 export const dayOf = (time: LocalTime): string => time.slice(0, 10);
 /** Whether a date field's value is complete. Its year passes through 2, 20 and 202 as it is typed. */

@@ -16,7 +16,7 @@ import type { MarchProgress } from '#shared/engine/game/verdict.ts';
 import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
 import type { MoveWarning } from '../../game/seat/desk-props.ts';
-import type { Decision } from '#shared/class/meetings/open-mistake.ts';
+import type { TakenSide } from '#shared/class/meetings/open-mistake.ts';
 
 type Text = () => string;
 
@@ -152,7 +152,7 @@ export interface GameReader {
   /** What the referee would have told this seat about the move behind an event. Call it before `follow` gets that event. */
   readonly warningsOn: (seen: WatchedGame['seen'][number], seat: Seat) => readonly MoveWarning[];
   /** The decision behind that move. Null if the event begins no move. */
-  readonly decisionOn: (seen: WatchedGame['seen'][number], seat: Seat) => Decision | null;
+  readonly decisionOn: (seen: WatchedGame['seen'][number], seat: Seat) => TakenSide | null;
   /** Null for a seat that should wait. `lastAct`: game time of this seat's last move. */
   readonly taskOf: (seat: Seat, lastAct: number, now: number) => SeatTask | null;
   readonly read: (moment: GameSnapshot) => GameStatus;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Gradebook } from '#shared/class/marks/gradebook.ts';
-  import { isAssignmentOpen } from '#shared/class/homework/assignments.ts';
+  import { isAssignmentOpen } from '#shared/class/homework/deadlines.ts';
   import { m } from '#messages';
   import { dayWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';

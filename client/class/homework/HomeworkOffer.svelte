@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { HomeworkDraft } from '#shared/class/homework/homework.ts';
   import { conceptsTaught } from '#shared/class/meetings/ticket/ticket-contents.ts';
-  import { masterySet } from '#shared/class/homework/assignments.ts';
+  import { masterySet } from '#shared/class/homework/task-presets.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import type { DashboardView, HomeworkDraftView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';

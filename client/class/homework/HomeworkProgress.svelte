@@ -1,6 +1,6 @@
 <script lang="ts">
   import { homeworkColumnId } from '#shared/class/base/columns.ts';
-  import { isAssignmentOpen } from '#shared/class/homework/assignments.ts';
+  import { isAssignmentOpen } from '#shared/class/homework/deadlines.ts';
   import type { AssignmentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '#messages';

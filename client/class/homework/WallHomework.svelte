@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { deadlineFor, isAcceptingWork } from '#shared/class/homework/assignments.ts';
+  import { deadlineFor, isAcceptingWork } from '#shared/class/homework/deadlines.ts';
   import type { AssignmentView, DashboardView } from '#shared/wire/class-view.ts';
 
   /** The two newest assignments that are open to the students in the room. More QR codes would be too small to scan. */

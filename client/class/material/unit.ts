@@ -4,7 +4,7 @@ import type { TaskInput } from '#shared/class/homework/homework.ts';
 import type { Material } from '#shared/class/material/material.ts';
 import type { MeetingSummary } from '#shared/class/meetings/meeting.ts';
 import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
-import { questionSet } from '#shared/class/homework/assignments.ts';
+import { questionSet } from '#shared/class/homework/task-presets.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { CHAPTERS, type ChapterId } from '#shared/learning/course/course.ts';
 import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';

@@ -10,6 +10,7 @@ import type { AssignmentView, DashboardView, HomeworkDraftView, SittingView } fr
 import { meetingTimeOf, deadlineInAWeek } from '../base/dates.ts';
 import { isUnstarted } from './meeting-list.ts';
 import { hasHeldMeeting, meetingDue, ownSections } from '../people/sections/sections.ts';
+import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 
 /** The groups that meet. Null stands for the whole class. */
 export function meetingSections(view: DashboardView): readonly (Section | null)[] {
@@ -72,8 +73,6 @@ export function homeworkAfter(view: DashboardView, meeting: MeetingKey | null): 
     (one) => positionIn(view.meetings, one.meeting) === position,
   );
 }
-
-const DAY_MS = 86_400_000;
 
 /**
  * The usual deadline for a meeting's homework: a week after the last section meets. A section without a date is taken to

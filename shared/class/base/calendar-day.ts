@@ -31,3 +31,5 @@ function isOnItsDay({ at, day }: DayAndTime): boolean {
   const hours = (at - (midnightOf(day) ?? NaN)) / HOUR_MS;
   return hours >= -14 && hours < 24 + 12;
 }
+
+export const DAY_MS = 86_400_000;

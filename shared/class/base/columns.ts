@@ -12,9 +12,13 @@ export function uploadColumnId(number: number): ColumnId {
   return `upload_${number}`;
 }
 
+export function meetingColumnId(meeting: number): ColumnId {
+  return `meeting_${meeting}`;
+}
+
 export function homeworkColumnId(assignment: number): ColumnId {
   return `homework_${assignment}`;
 }
 
 export const columnOfScope = (scope: Scope): ColumnId =>
-  'meeting' in scope ? `meeting_${scope.meeting}` : `homework_${scope.assignment}`;
+  'meeting' in scope ? meetingColumnId(scope.meeting) : homeworkColumnId(scope.assignment);

@@ -7,6 +7,9 @@ export type Student = string;
 /** A pseudonym, `p1`, `p2` … A person who plays assignments need not be a student of the class. */
 export type Person = string;
 
+export const isMeetingPseudonym = (who: string): boolean => who.startsWith('s');
+export const isHomeworkPseudonym = (who: string): boolean => who.startsWith('p');
+
 /** `r1` for a record that the instructor made, or `rs1` and `rp1` for one that began with that pseudonym. */
 export type RecordId = string;
 

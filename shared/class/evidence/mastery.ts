@@ -2,10 +2,10 @@
 import type { Concept } from '../../learning/questions/concepts.ts';
 import type { Evidence } from './evidence.ts';
 import type { QuizEntry } from '../base/questions.ts';
+import { DAY_MS } from '../base/calendar-day.ts';
 
 /** Bounds the log. The limit is per day, because anybody could use up a limit on the whole homework under a classmate's name. */
 const MAX_A_DAY = 100;
-const DAY_MS = 24 * 60 * 60_000;
 
 /**
  * The wait after a wrong answer. Each mistake in the latest `among` answers adds `shared` divided by the number of

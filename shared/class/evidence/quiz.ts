@@ -25,7 +25,7 @@ import {
   type PosedClassQuestion,
   type QuizCommand,
 } from '../base/questions.ts';
-import { done } from '../base/decision.ts';
+import { done, refuse } from '../base/decision.ts';
 import type { EvidenceDecision, EvidenceState, EvidenceEvent } from './types.ts';
 import { answerEvidence, isOwnAnswer, isUnanswered, optionOf, quizId, workIn, type Evidence } from './evidence.ts';
 import type { Scope } from '../base/activities.ts';
@@ -91,22 +91,22 @@ export function decideQuiz(
   quiz: Quiz | null,
   command: QuizCommand,
 ): EvidenceDecision {
-  if (quiz === null) return { ok: false, code: 'not-offered' };
+  if (quiz === null) return refuse('not-offered');
   const posed = posedIn(state, quiz);
   if (command.type === 'pose')
     return done(...(answeredOrSkippedCount(state, quiz) < posed.length ? [] : posing(protocols, state, quiz)));
   const index = posed.findIndex((_, i) => questionId(quiz, i) === command.question);
   const asked = posed[index];
-  if (asked === undefined) return { ok: false, code: 'not-offered' };
+  if (asked === undefined) return refuse('not-offered');
   if (quizAnswerTo(state, quiz, asked) !== undefined) return done();
   if (command.type === 'skip') {
-    if (quiz.mastery) return { ok: false, code: 'not-offered' };
+    if (quiz.mastery) return refuse('not-offered');
     return asked.skipped
       ? done()
       : done({ type: 'skipped', quiz: quizId(quiz), index }, ...posing(protocols, state, quiz));
   }
   const answer = evidenceFor(protocols, quiz, asked, command.option);
-  if (answer === null) return { ok: false, code: 'not-offered' };
+  if (answer === null) return refuse('not-offered');
   const { purpose, scope, who } = quiz;
   return done({
     type: 'observed',

@@ -3,8 +3,8 @@ import { mapped, withEntry, without, withoutEntry } from '../base/collections.ts
 import { done, refuse } from '../base/decision.ts';
 import type { Attempt, Worksheet } from './homework.ts';
 import { passLesson } from './worksheets.ts';
+import { assignmentIn } from './assignments.ts';
 import {
-  assignmentIn,
   attemptByToken,
   attemptRefusal,
   attemptRoomsOf,
@@ -12,9 +12,9 @@ import {
   worksheetByToken,
   worksheetRefusal,
   withAttempt,
-} from './assignments.ts';
+} from './attempts.ts';
 import { evolveEarlierWork } from './earlier-work.ts';
-import { noteLateness } from './overdue.ts';
+import { noteOverdue } from './overdue.ts';
 import type { HomeworkPart, AttemptsDeclaration, HomeworkState } from './types.ts';
 import { withoutEvidence } from '../evidence/portfolio.ts';
 
@@ -36,7 +36,7 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
       const reason = attemptRefusal(state, command);
       if (reason !== null) return refuse(reason);
       const { assignment, person, token, room, role, at, lesson, device, by } = command;
-      return done(...noteLateness(state, command), {
+      return done(...noteOverdue(state, command), {
         type: 'attempted',
         assignment,
         person,
@@ -62,7 +62,7 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
       if (reason !== null) return refuse(reason);
       const begun = { type: 'worksheet-begun', assignment: number, person, token, at } as const;
       const fields = { ...(concepts && { concepts }), ...(device && { device }), ...(by && { by }) };
-      return done(...noteLateness(state, command), { ...begun, ...fields });
+      return done(...noteOverdue(state, command), { ...begun, ...fields });
     },
     'homework-restarted'(state, command) {
       if (assignmentIn(state, command.assignment) === null) return refuse('unknown-assignment');

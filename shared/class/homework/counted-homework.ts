@@ -6,13 +6,16 @@ import { hasEvidence, NO_WORK, scopeKey, workIn, type Work } from '../evidence/e
 import { contentsOf, ownTask, requiredStreakOf, type Task, type Worksheet } from './homework.ts';
 import { masteryOf } from '../evidence/mastery.ts';
 import type { Person } from '../base/people.ts';
-import { assignmentIn, givenSheets, practiceFor, extensionOf } from './assignments.ts';
-import { overdueOf, withoutLateWork } from './overdue.ts';
+import { assignmentIn } from './assignments.ts';
+import { givenSheets, practiceFor } from './assignees.ts';
+import { extensionOf } from './deadlines.ts';
+import { overdueOf, withoutOverdueWork } from './overdue.ts';
 import type { StudentRecord } from '../people/records/records.ts';
 import { worksheetScore } from './worksheet-score.ts';
-import { leadingPerson } from './persons.ts';
 import type { HomeworkState } from './types.ts';
 import type { Scope } from '../base/activities.ts';
+import { participationOf } from '../evidence/work-marks.ts';
+import { countedTry } from '../evidence/counted-try.ts';
 
 export interface CountedHomework {
   /** In this state, `who` has all the student's work that counts. It is the given state if nothing had to be added or left out. */
@@ -28,7 +31,7 @@ export function workInTime(stored: HomeworkState, assignment: number, record: St
   const extension = record.isUnknown ? Infinity : extensionOf(record, assignment);
   const state = record.pseudonyms.reduce((now, person) => {
     const overdue = overdueOf(now, assignment, person, extension);
-    return overdue ? withoutLateWork(now, assignment, person, overdue) : now;
+    return overdue ? withoutOverdueWork(now, assignment, person, overdue) : now;
   }, stored);
   const begun = record.pseudonyms.filter((who) => hasMarksIn(state, { assignment }, who));
   const ignored = begun.length < 2 ? [] : ignoredEarlier(state, assignment, record, begun);
@@ -122,4 +125,38 @@ function pooledMastery(task: Task, own: Worksheet, works: readonly Work[], choic
 export function hasMarksIn(state: HomeworkState, scope: Scope, who: string): boolean {
   const hasSheet = 'assignment' in scope && state.worksheets.get(scope.assignment)?.has(who) === true;
   return hasSheet || workIn(state.portfolio, scope).has(who);
+}
+
+/** Whether the pseudonym has answered anything in homework that has one try. */
+export function hasHomeworkTry(state: HomeworkState, assignment: number, who: Person): boolean {
+  const { evidence, shelved } = workIn(state.portfolio, { assignment }).get(who) ?? NO_WORK;
+  return (evidence.length > 0 || shelved !== undefined) && hasOneTry(state, assignment);
+}
+
+export function hasOneTry(state: HomeworkState, number: number): boolean {
+  const assignment = assignmentIn(state, number);
+  return assignment !== null && !('task' in assignment && requiredStreakOf(assignment.task) !== undefined);
+}
+
+/** The pseudonym whose try counts. If there is no try, it is the one that has got furthest. */
+export function leadingPerson(
+  protocols: Outlined,
+  state: HomeworkState,
+  assignment: number,
+  record: StudentRecord,
+  people: readonly Person[],
+): Person | undefined {
+  if (people.length < 2) return people[0];
+  const scope = { assignment };
+  const terms = assignmentIn(state, assignment);
+  const progress = (who: Person): number => {
+    const sheet = state.worksheets.get(assignment)?.get(who);
+    if (!sheet || !terms || !('task' in terms))
+      return participationOf(workIn(state.portfolio, scope).get(who) ?? NO_WORK).participation;
+    const { done, size } = worksheetScore(protocols, state, terms.task, sheet);
+    // Each mistake lengthens homework that goes on until it is mastered.
+    return requiredStreakOf(terms.task) === undefined ? done : done - size;
+  };
+  const tries = people.filter((who) => hasHomeworkTry(state, assignment, who));
+  return countedTry(state, scope, record, tries, progress) ?? people.toSorted((a, b) => progress(b) - progress(a))[0];
 }

@@ -5,7 +5,8 @@
 import { deadlineAfter, movedBy, type ClockGap } from '../base/clock-gaps.ts';
 import type { Assignment } from './homework.ts';
 import type { Section } from '../base/sections.ts';
-import { withTerms, assignmentIn, deadlinesAfter } from './assignments.ts';
+import { withTerms, assignmentIn } from './assignments.ts';
+import { deadlinesAfter } from './deadlines.ts';
 import { withChangeCounted } from '../evidence/portfolio.ts';
 import type { HomeworkPart, DeadlinesDeclaration } from './types.ts';
 import { isUnknownSection, withSectionRenamed } from '../people/sections.ts';

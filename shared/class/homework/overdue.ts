@@ -4,7 +4,8 @@ import { NO_WORK, scopeKey, workIn } from '../evidence/evidence.ts';
 import type { AssignmentTerms, Worksheet, WorkTerms } from './homework.ts';
 import type { Person } from '../base/people.ts';
 import type { Overdue } from '../evidence/tries.ts';
-import { assignmentIn, isAcceptingWork } from './assignments.ts';
+import { assignmentIn } from './assignments.ts';
+import { isAcceptingWork } from './deadlines.ts';
 import type { HomeworkState, HomeworkEvent } from './types.ts';
 
 /** What a person had done in time. Undefined if all their work counts. */
@@ -19,7 +20,7 @@ export function overdueOf(
 }
 
 /** The events that must precede a person's work at this time. */
-export function noteLateness(
+export function noteOverdue(
   state: HomeworkState,
   { assignment, person, at, extension, section }: WorkTerms & { assignment: number; person: Person; at: number },
 ): readonly HomeworkEvent[] {
@@ -48,7 +49,7 @@ export function overdueAfter(
 }
 
 /** The state without this person's late work. Somebody who did nothing in time hasn't begun. */
-export function withoutLateWork(
+export function withoutOverdueWork(
   state: HomeworkState,
   assignment: number,
   person: Person,

@@ -1,15 +1,13 @@
 /** Which pseudonym a device does an assignment under. */
 import type { Outlined } from '../../engine/game/outline.ts';
-import type { Person } from '../base/people.ts';
-import { hasBegun, hasFinished, isRestarted, startsAt, assignmentIn } from './assignments.ts';
+import { isHomeworkPseudonym, type Person } from '../base/people.ts';
+import { isRestarted } from './assignments.ts';
+import { hasBegun, startsAt } from './attempts.ts';
+import { hasFinished } from './assignees.ts';
 import { isConfirmed, type Device, type DeviceLookup } from '../people/devices/devices.ts';
 import type { NameOf, StudentRecord } from '../people/records/records.ts';
-import { requiredStreakOf } from './homework.ts';
-import { NO_WORK, workIn } from '../evidence/evidence.ts';
-import { participationOf } from '../evidence/work-marks.ts';
-import { worksheetScore } from './worksheet-score.ts';
-import { countedTry } from '../evidence/counted-try.ts';
 import type { HomeworkState } from './types.ts';
+import { leadingPerson } from './counted-homework.ts';
 
 export interface PersonLookup extends DeviceLookup<HomeworkState> {
   readonly protocols: Outlined;
@@ -18,7 +16,7 @@ export interface PersonLookup extends DeviceLookup<HomeworkState> {
 }
 
 /** Whether this is a homework pseudonym that still has a name. A person whose name was deleted starts over. */
-const isPerson = ({ nameOf }: PersonLookup, who: string): boolean => who.startsWith('p') && nameOf(who) !== null;
+const isPerson = ({ nameOf }: PersonLookup, who: string): boolean => isHomeworkPseudonym(who) && nameOf(who) !== null;
 
 /** The pseudonym under which the work in this record goes on, if it has begun. */
 export function personToContinue(lookup: PersonLookup, record: StudentRecord): Person | undefined {
@@ -49,37 +47,3 @@ export function personFor(lookup: PersonLookup, { held, record, part, token }: D
 }
 
 export const nextPerson = ({ personCount }: HomeworkState): Person => `p${personCount + 1}`;
-
-/** Whether the pseudonym has answered anything in homework that has one try. */
-export function hasHomeworkTry(state: HomeworkState, assignment: number, who: Person): boolean {
-  const { evidence, shelved } = workIn(state.portfolio, { assignment }).get(who) ?? NO_WORK;
-  return (evidence.length > 0 || shelved !== undefined) && hasOneTry(state, assignment);
-}
-
-export function hasOneTry(state: HomeworkState, number: number): boolean {
-  const assignment = assignmentIn(state, number);
-  return assignment !== null && !('task' in assignment && requiredStreakOf(assignment.task) !== undefined);
-}
-
-/** The pseudonym whose try counts. If there is no try, it is the one that has got furthest. */
-export function leadingPerson(
-  protocols: Outlined,
-  state: HomeworkState,
-  assignment: number,
-  record: StudentRecord,
-  people: readonly Person[],
-): Person | undefined {
-  if (people.length < 2) return people[0];
-  const scope = { assignment };
-  const terms = assignmentIn(state, assignment);
-  const progress = (who: Person): number => {
-    const sheet = state.worksheets.get(assignment)?.get(who);
-    if (!sheet || !terms || !('task' in terms))
-      return participationOf(workIn(state.portfolio, scope).get(who) ?? NO_WORK).participation;
-    const { done, size } = worksheetScore(protocols, state, terms.task, sheet);
-    // Each mistake lengthens homework that goes on until it is mastered.
-    return requiredStreakOf(terms.task) === undefined ? done : done - size;
-  };
-  const tries = people.filter((who) => hasHomeworkTry(state, assignment, who));
-  return countedTry(state, scope, record, tries, progress) ?? people.toSorted((a, b) => progress(b) - progress(a))[0];
-}

@@ -14,16 +14,17 @@ import {
   type WorkTerms,
 } from './homework.ts';
 import type { QuizCommand } from '../base/questions.ts';
-import { done, eventsOf } from '../base/decision.ts';
+import { done, eventsOf, refuse } from '../base/decision.ts';
 import type { HomeworkDecision, HomeworkState, HomeworkEvent } from './types.ts';
 import { workIn } from '../evidence/evidence.ts';
 import type { Student } from '../base/people.ts';
 import type { ClassProtocols } from '../base/protocol.ts';
-import { assignmentIn, hasSharedBlueprint, takesWork, assignmentScheme, ownQuestionsOf } from './assignments.ts';
+import { assignmentIn, hasSharedBlueprint, assignmentScheme, ownQuestionsOf } from './assignments.ts';
+import { takesWork } from './deadlines.ts';
 import { coveringBlueprint } from '../evidence/blueprint.ts';
 import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Mastery } from '../evidence/mastery.ts';
 import { answersTo, decideQuiz, posedIn, quizView, sealedQuiz, type Quiz, type QuizView } from '../evidence/quiz.ts';
-import { noteLateness } from './overdue.ts';
+import { noteOverdue } from './overdue.ts';
 
 export interface WorksheetView {
   readonly quiz: QuizView | null;
@@ -40,11 +41,11 @@ export function decideWorksheet(
 ): HomeworkDecision {
   const assignment = assignmentIn(state, number);
   const sheet = state.worksheets.get(number)?.get(person);
-  if (assignment === null || !('task' in assignment) || !sheet) return { ok: false, code: 'unknown-assignment' };
-  if (!takesWork(assignment, now, terms)) return { ok: false, code: 'assignment-closed' };
+  if (assignment === null || !('task' in assignment) || !sheet) return refuse('unknown-assignment');
+  if (!takesWork(assignment, now, terms)) return refuse('assignment-closed');
   const decision = decideOnSheet(protocols, state, assignment.task, sheet, command, { student, now });
   if (!decision.ok || decision.events.length === 0) return decision;
-  return done(...noteLateness(state, { assignment: number, person, at: now, ...terms }), ...decision.events);
+  return done(...noteOverdue(state, { assignment: number, person, at: now, ...terms }), ...decision.events);
 }
 
 function decideOnSheet(
@@ -56,8 +57,7 @@ function decideOnSheet(
   { student, now }: { readonly student: Student | null; readonly now: number },
 ): HomeworkDecision {
   // A shelved worksheet is finished, and its questions are no longer in the state.
-  if (workIn(state.portfolio, { assignment: sheet.assignment }).get(sheet.person)?.shelved)
-    return { ok: true, events: [] };
+  if (workIn(state.portfolio, { assignment: sheet.assignment }).get(sheet.person)?.shelved) return done();
   const quiz = quizOf(state, task, sheet, student);
   if (quiz?.mastery && command.type === 'pose') return decidePose(protocols, state, quiz, quiz.mastery, now);
   const decision =
@@ -68,7 +68,7 @@ function decideOnSheet(
     return decision;
   const [event] = decision.events;
   const mustGoOn = quiz?.mastery !== undefined && event?.type === 'observed' && event.evidence[0]?.right === false;
-  return { ok: true, events: [...decision.events, ...participation(protocols, state, task, sheet, mustGoOn)] };
+  return done(...decision.events, ...participation(protocols, state, task, sheet, mustGoOn));
 }
 
 /** Poses the next question of homework that goes on until it is mastered, unless the student has to wait. */
@@ -132,10 +132,10 @@ function decideSolve(
   command: Exclude<CheckedCommand, QuizCommand>,
 ): HomeworkDecision {
   const id = command.type === 'solve' ? command.puzzle : command.item;
-  if (!contentsOf(task).items.includes(id)) return { ok: false, code: 'not-offered' };
+  if (!contentsOf(task).items.includes(id)) return refuse('not-offered');
   const passes = command.type === 'solve' ? solvesPuzzle(protocols, id, command.moves) : command.passes;
-  if (!passes) return { ok: false, code: 'not-solved' };
-  return { ok: true, events: solved.includes(id) ? [] : [{ type: 'solved', assignment, person, puzzle: id }] };
+  if (!passes) return refuse('not-solved');
+  return solved.includes(id) ? done() : done({ type: 'solved', assignment, person, puzzle: id });
 }
 
 export function worksheetView(

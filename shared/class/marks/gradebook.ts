@@ -6,7 +6,7 @@ import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { Scope } from '../base/activities.ts';
 import type { Task } from '../homework/homework.ts';
 import type { MarkPair, UploadSettings } from '../evidence/mark-pair.ts';
-import type { ColumnId, MarkKind } from '../base/columns.ts';
+import { meetingColumnId, type ColumnId, type MarkKind } from '../base/columns.ts';
 import type { Adjustment, UploadedPoints } from '../people/records/adjustments.ts';
 import { type DeviceView, type RecordView } from '../people/records/records.ts';
 import type { SectionDeadline } from '../base/sections.ts';
@@ -184,7 +184,7 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
 /** A meeting's continuation has the meeting's conflict. */
 export function conflictAt({ conflicts }: GradebookRow, column: GradebookColumn): Conflict | undefined {
   if (column.kind !== 'meeting') return conflicts?.[column.id];
-  return column.part === 'legacy' ? undefined : conflicts?.[`meeting_${column.meeting}`];
+  return column.part === 'legacy' ? undefined : conflicts?.[meetingColumnId(column.meeting)];
 }
 
 export function isFlagged({ columns }: Gradebook, row: GradebookRow, index: number): boolean {

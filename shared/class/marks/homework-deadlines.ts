@@ -2,7 +2,8 @@
 import { finalAt, type ClockGap } from '../base/clock-gaps.ts';
 import type { Assignment } from '../homework/homework.ts';
 import type { Section } from '../base/sections.ts';
-import { assignmentIn, deadlineFor, isAcceptingWork, extensionOf } from '../homework/assignments.ts';
+import { assignmentIn } from '../homework/assignments.ts';
+import { deadlineFor, isAcceptingWork, extensionOf } from '../homework/deadlines.ts';
 import { recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
 import { sectionOf } from '../people/sections.ts';
 import type { MarksState } from './types.ts';

@@ -3,7 +3,7 @@ import type { Assignment } from '../homework/homework.ts';
 import type { Joined } from '../base/people.ts';
 import type { Section } from '../base/sections.ts';
 import { currentTraits } from '../meetings/agenda/step-traits.ts';
-import { deadlineFor } from '../homework/assignments.ts';
+import { deadlineFor } from '../homework/deadlines.ts';
 import { isGuest, sittingOf, sittingsOf } from '../meetings/sittings.ts';
 import type { MarksState } from './types.ts';
 

@@ -1,5 +1,6 @@
 /** A student's own row of the gradebook, as one of their devices may see it. */
-import { hasBegun, cameAfter } from '../homework/assignments.ts';
+import { cameAfter } from '../homework/assignees.ts';
+import { hasBegun } from '../homework/attempts.ts';
 import { sittingsAttended } from '../meetings/sittings.ts';
 import { isOverridden, shownIdOf, type Device, type DeviceLookup } from '../people/devices/devices.ts';
 import { rosterOf } from '../people/records/records.ts';

@@ -13,14 +13,15 @@ import {
   type UploadHeading,
 } from '../evidence/mark-pair.ts';
 import type { RecordId } from '../base/people.ts';
-import { deadlineFor, isAssignedTo, isAcceptingWork, isAssignmentOpen, extensionOf } from '../homework/assignments.ts';
+import { isAssignedTo } from '../homework/assignees.ts';
+import { deadlineFor, isAcceptingWork, isAssignmentOpen, extensionOf } from '../homework/deadlines.ts';
 import { hasLegacyGrades } from '../meetings/rooms/games.ts';
 import { hasFinalTicket, sittingOf } from '../meetings/sittings.ts';
 import { deletionRequests } from '../people/students.ts';
 import type { Adjustment } from '../people/records/adjustments.ts';
 import { recordsIn, recordViews, type NameOf, type Register, type StudentRecord } from '../people/records/records.ts';
 import type { Gradebook, GradebookColumn, GradebookRow, HomeworkColumn, MeetingColumn } from './gradebook.ts';
-import { homeworkColumnId } from '../base/columns.ts';
+import { homeworkColumnId, meetingColumnId } from '../base/columns.ts';
 import { isAwaited, isSealed, sealingAssignment } from './homework-deadlines.ts';
 import type { MarkSum } from '../evidence/mark-sums.ts';
 import { marksInScope, studentMarksIn } from './scope-marks.ts';
@@ -244,7 +245,7 @@ function meetingColumns(
       const topic = state.topics?.get(meeting)?.topic ?? null;
       const heading: MeetingColumn = {
         kind: 'meeting',
-        id: `meeting_${meeting}`,
+        id: meetingColumnId(meeting),
         meeting,
         began: sittings[0]?.began ?? null,
         ...(topic !== null && { topic }),

@@ -13,7 +13,7 @@ import { currentTraits } from '../meetings/agenda/step-traits.ts';
 import { isDamaged, recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
 import { sectionOf, sectionsIn } from '../people/sections.ts';
 import { sealedMeetings } from './keys/sealed-tickets.ts';
-import { extensionOf } from '../homework/assignments.ts';
+import { extensionOf } from '../homework/deadlines.ts';
 import type { MarksState } from './types.ts';
 
 const CLASS_STAMPS = memo<string>();

@@ -1,6 +1,6 @@
 /** Extracts a class's material. Only the fields listed here are copied, and none holds personal data. */
 import { customLessonIn, findBuiltInLesson } from '../../learning/lessons/built-in.ts';
-import { homeworkColumnId, type ColumnId } from '../base/columns.ts';
+import { homeworkColumnId, meetingColumnId, type ColumnId } from '../base/columns.ts';
 import type { Assignment, HomeworkDraft } from '../homework/homework.ts';
 import { uploadsIn } from '../evidence/mark-pair.ts';
 import type { Material } from './material.ts';
@@ -48,7 +48,7 @@ export function materialOf(
       gradeBy: gradebook.gradeBy,
       leftOutMeetings: meetings
         .map((_, i) => i + 1)
-        .filter((number) => gradebook.leftOut.includes(`meeting_${number}`)),
+        .filter((number) => gradebook.leftOut.includes(meetingColumnId(number))),
       columns: uploadsIn(gradebook).map(({ id, title, weight, missingIsZero, outOf }) => ({
         title,
         weight,

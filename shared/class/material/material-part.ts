@@ -2,7 +2,7 @@
 import { done, refuse } from '../base/decision.ts';
 import type { MarksDecision, MarksEvent, MarksState } from '../marks/types.ts';
 import { sealedDraft } from '../homework/homework.ts';
-import { uploadColumnId } from '../base/columns.ts';
+import { uploadColumnId, meetingColumnId } from '../base/columns.ts';
 import type { GradingSettings } from './material.ts';
 import type { MeetingKey } from '../meetings/meeting.ts';
 import {
@@ -77,7 +77,7 @@ function* changesFor(
 
 function* weighing({ gradeBy, leftOutMeetings, columns }: GradingSettings, earlierColumns: number): Generator<Change> {
   yield { type: 'grade-by', mark: gradeBy };
-  for (const meeting of leftOutMeetings) yield { type: 'count-column', column: `meeting_${meeting}`, on: false };
+  for (const meeting of leftOutMeetings) yield { type: 'count-column', column: meetingColumnId(meeting), on: false };
   for (const [i, { leftOut, ...changes }] of columns.entries()) {
     const column = uploadColumnId(earlierColumns + i + 1);
     yield (now) => decideUpload(now, { type: 'add-upload', title: changes.title });

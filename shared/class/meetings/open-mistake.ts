@@ -10,14 +10,14 @@ import type { MoveMarker } from '../evidence/teaching.ts';
 import { isMissed, sideOf, type Standings } from '../evidence/standing.ts';
 
 /** What a move or an answer shows. `side` is the one that it took. */
-export interface Decision {
+export interface TakenSide {
   readonly concept: Concept | null;
   readonly side: Side | null;
   readonly isRight: boolean;
   readonly isRoutine: boolean;
 }
 
-export interface OpenMistake extends Pick<Decision, 'side'> {
+export interface OpenMistake extends Pick<TakenSide, 'side'> {
   readonly concept: Concept;
   readonly rule: RuleId;
   readonly harmful?: true;
@@ -38,7 +38,11 @@ export interface DealtWith {
 }
 
 /** A wrong yes takes a right no, and the other way round. Any other mistake takes a right decision that wasn't routine. */
-export function makesUpFor(protocols: Outlined, mistake: Pick<Decision, 'concept' | 'side'>, later: Decision): boolean {
+export function makesUpFor(
+  protocols: Outlined,
+  mistake: Pick<TakenSide, 'concept' | 'side'>,
+  later: TakenSide,
+): boolean {
   const { concept, side } = mistake;
   if (concept === null || later.concept !== concept || !later.isRight) return false;
   const isYesOrNo = side !== null && sidesOf(protocols, concept)?.needed[concept]?.length === 2;
@@ -93,7 +97,7 @@ export function decisionOfMove<View extends PlayerView, Command extends Move>(
   { faultOf, testOf }: Pick<MoveMarker<View, Command>, 'faultOf' | 'testOf'>,
   view: View,
   move: Command,
-): Decision {
+): TakenSide {
   const rule = faultOf(view, move);
   const answered = view.received.get(answeredLetterId(move) ?? '')?.letter.kind;
   const test = testOf(view, move);

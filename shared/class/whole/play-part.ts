@@ -2,7 +2,7 @@
 import type { WholePart, PlayDeclaration, ClassState } from './types.ts';
 import { done, refuse } from '../base/decision.ts';
 import { adoptTickets } from '../meetings/participation/marking-rules.ts';
-import { withAttempt } from '../homework/assignments.ts';
+import { withAttempt } from '../homework/attempts.ts';
 import { withGame } from '../evidence/portfolio.ts';
 import type { Scope } from '../base/activities.ts';
 import type { ClassGameEntry } from '../meetings/rooms/types.ts';

@@ -5,7 +5,7 @@ import { hasUnstoredGrades } from '../../class/meetings/rooms/games.ts';
 import { classStream, rosterStream, sessionStream } from '../base/stream-names.ts';
 import { removeClass, streamsUsedBy } from '../class/whole/removal.ts';
 import { classDays, gameDays, withSchedule } from '../class/whole/retention-policy.ts';
-import { DAY_MS } from '../class/base/days.ts';
+import { DAY_MS } from '../../class/base/calendar-day.ts';
 import { readClass } from '../class/whole/snapshots.ts';
 import { lastUse, setAllDue, type Sweep } from './review.ts';
 

@@ -2,7 +2,7 @@
 import type { RoomEvent } from '../../engine/room/events.ts';
 import { classStream, sessionStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
-import { DAY_MS } from '../class/base/days.ts';
+import { DAY_MS } from '../../class/base/calendar-day.ts';
 import { lastUse, type Sweep } from './review.ts';
 
 /** Resolves to the deleted streams. While a class can't be read, only what provably isn't in a class is deleted. */

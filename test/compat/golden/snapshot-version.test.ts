@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { NO_CLASS } from '#shared/class/whole/class.ts';
 import { scopesOf, workToArchive } from '#shared/class/marks/shelves.ts';
-import { peopleIn } from '#shared/class/homework/assignments.ts';
+import { peopleIn } from '#shared/class/homework/attempts.ts';
 import { assignmentViews } from '#shared/host/class/homework/assignment-views.ts';
 import { SNAPSHOT_VERSION } from '#shared/host/class/whole/snapshots.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';

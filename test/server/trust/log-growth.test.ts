@@ -484,9 +484,9 @@ describe('in a class', () => {
       join: (i) => guest.request('join', { code: room, name: `guest ${i}` }),
       attend: (i) => guest.request('attend', { code, name: `guest ${i}`, token: newToken() }),
       dropName: async (i) => {
-        const [given, kept] = [newToken(), newToken()];
+        const given = newToken();
         await guest.request('attend', { code, name: `mistake ${i}`, token: given });
-        await guest.request('attend', { code, name: `correction ${i}`, token: kept });
+        await guest.request('attend', { code, name: `correction ${i}`, token: newToken() });
         await guest.request('dropName', { code, token: given });
       },
       roster: (i) => instructor.request('roster', { students: [], only: i % 2 === 0 }),

@@ -6,7 +6,7 @@ import { eventsOf } from '#shared/class/base/decision.ts';
 import type { PosedClassQuestion, QuizCommand } from '#shared/class/base/questions.ts';
 import { isTeachable } from '#shared/class/base/protocol.ts';
 import { decideWorksheet, worksheetView } from '#shared/class/homework/worksheets.ts';
-import { masterySet } from '#shared/class/homework/assignments.ts';
+import { masterySet } from '#shared/class/homework/task-presets.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import type { Concept } from '#shared/learning/questions/concepts.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';

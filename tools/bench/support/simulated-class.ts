@@ -16,7 +16,7 @@ import { judgeGame } from '#shared/host/base/judge-game.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { conceptOfRule, conceptsOf, type Concept } from '#shared/learning/questions/concepts.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
-import { masterySet } from '#shared/class/homework/assignments.ts';
+import { masterySet } from '#shared/class/homework/task-presets.ts';
 import type { Habit } from '#shared/simulation/habits.ts';
 import { SimulatedStudent, type StudentSocket } from '#shared/simulation/student.ts';
 import type { ClassView, DashboardView } from '#shared/wire/class-view.ts';

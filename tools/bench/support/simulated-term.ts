@@ -1,7 +1,7 @@
 /** One class of simulated students, week after week: a 50-minute meeting for each section, and a homework. */
 import { createHash } from 'node:crypto';
 import { isTeachable } from '#shared/class/base/protocol.ts';
-import { masterySet } from '#shared/class/homework/assignments.ts';
+import { masterySet } from '#shared/class/homework/task-presets.ts';
 import { STAGES } from '#shared/class/meetings/discussion/discussion.ts';
 import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { Dice } from '#shared/engine/game/dice.ts';

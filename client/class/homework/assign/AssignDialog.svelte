@@ -3,7 +3,7 @@
   import { courseItems, courseTask } from '#shared/class/homework/course-work.ts';
   import * as v from 'valibot';
   import type { RecordId } from '#shared/class/base/people.ts';
-  import { masterySet, questionSet } from '#shared/class/homework/assignments.ts';
+  import { masterySet, questionSet } from '#shared/class/homework/task-presets.ts';
   import { QUESTION_LIMITS, type OwnQuestion } from '#shared/class/base/questions.ts';
   import { ownQuestionSchema } from '#shared/class/meetings/steps/step-rules.ts';
   import type { Practice, SavedHomeworkDraft } from '#shared/class/homework/homework.ts';

@@ -31,7 +31,7 @@
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import DeadlineField from '../../base/parts/DeadlineField.svelte';
   import { parseMark } from '../uploads/marks-sheet.ts';
-  import { deadlineFor } from '#shared/class/homework/assignments.ts';
+  import { deadlineFor } from '#shared/class/homework/deadlines.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
   import { markChangeWords } from './MarkHistory.svelte';
   import TickBox from '#client/ui/parts/TickBox.svelte';

@@ -18,7 +18,7 @@
   import { attemptsCsv } from '../exports/attempts-csv.ts';
   import SectionFilter from '../../people/sections/SectionFilter.svelte';
   import { sectionFileSuffix, inSection } from '../../people/sections/sections.ts';
-  import { isAssignmentOpen } from '#shared/class/homework/assignments.ts';
+  import { isAssignmentOpen } from '#shared/class/homework/deadlines.ts';
   import LaptopNote from '../../homework/assign/LaptopNote.svelte';
   import MeetingSelect from '../../homework/assign/MeetingSelect.svelte';
   import SectionDeadlines from '../../homework/assign/SectionDeadlines.svelte';

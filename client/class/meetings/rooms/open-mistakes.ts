@@ -1,5 +1,5 @@
 /** Follows a student's mistakes and an instructor's hint through the game that is on. */
-import { makesUpFor, type Decision } from '#shared/class/meetings/open-mistake.ts';
+import { makesUpFor, type TakenSide } from '#shared/class/meetings/open-mistake.ts';
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { RuleId } from '#shared/engine/game/verdict.ts';
@@ -43,7 +43,7 @@ export function mistakesAt({ protocols, seat, summary }: RunningSeat) {
 /** The mistake for which a student is listed: the latest that they haven't made up for and nobody has dealt with. */
 export function listedMistakeOf(student: StudentOfClass, running: RunningSeat | null): ListedMistake | null {
   const { mistake } = student;
-  const isOpen = (made: Pick<Decision, 'concept' | 'side'>, seq: number): boolean =>
+  const isOpen = (made: Pick<TakenSide, 'concept' | 'side'>, seq: number): boolean =>
     running?.summary.decisions.some(
       (later) => later.seat === running.seat && later.seq > seq && makesUpFor(running.protocols, made, later),
     ) !== true;

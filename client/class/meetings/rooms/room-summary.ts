@@ -14,7 +14,7 @@ import { replayPartOf } from '#client/replay/viewer/replay-part.ts';
 import type { WrongMove } from '#client/ui/words/wrong-move.ts';
 import type { DashboardProtocol } from '../../base/class-protocols.ts';
 import type { GameReader, GameSnapshot, GameStatus, SeatTask } from '../../base/protocol-parts.ts';
-import type { Decision } from '#shared/class/meetings/open-mistake.ts';
+import type { TakenSide } from '#shared/class/meetings/open-mistake.ts';
 import { personSeated } from '#shared/engine/game/events.ts';
 
 /** The instructor is told of an overdue move after this long, which is well before a bot takes over. */
@@ -31,7 +31,7 @@ export interface SeatMistake {
   readonly move?: WrongMove | undefined;
 }
 
-export interface SeatDecision extends Decision {
+export interface SeatDecision extends TakenSide {
   readonly seat: Seat;
   /** The first event of its move. */
   readonly seq: number;

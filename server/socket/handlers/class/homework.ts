@@ -1,11 +1,7 @@
 /** Handlers for homework: assignments, drafts, attempts and worksheets. */
-import {
-  assignmentIn,
-  attemptByToken,
-  isAssignedTo,
-  worksheetByToken,
-  draftIn,
-} from '#shared/class/homework/assignments.ts';
+import { assignmentIn, draftIn } from '#shared/class/homework/assignments.ts';
+import { isAssignedTo } from '#shared/class/homework/assignees.ts';
+import { attemptByToken, worksheetByToken } from '#shared/class/homework/attempts.ts';
 import { isGuest, isMeetingOn, sittingOf } from '#shared/class/meetings/sittings.ts';
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
 import { isOverridden, shownIdOf } from '#shared/class/people/devices/devices.ts';

@@ -1,11 +1,11 @@
 /** Handlers for the gradebook, the students' standings, and the evidence behind each mark. */
-import { attemptByToken } from '#shared/class/homework/assignments.ts';
+import { attemptByToken } from '#shared/class/homework/attempts.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import { sealedScopes, standingsIn, standingsOfStudent } from '#shared/class/marks/standings/meeting-standings.ts';
 import { conceptsNeedingWork, standingsOf } from '#shared/class/evidence/standing.ts';
 import { loadWeek, studentWorkView } from '#shared/host/class/marks/standings.ts';
 import { NO_WORK, workIn } from '#shared/class/evidence/evidence.ts';
-import { homeworkColumnId } from '#shared/class/base/columns.ts';
+import { homeworkColumnId, meetingColumnId } from '#shared/class/base/columns.ts';
 import type { Gradebook } from '#shared/class/marks/gradebook.ts';
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
 import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
@@ -191,7 +191,7 @@ const ownEvidence = asStudent(({ classroom, student, device }, request: Requests
     return refused('not-instructor');
   const columns =
     'meeting' in scope
-      ? [`meeting_${scope.meeting}`, `meeting_${scope.meeting}_continued`]
+      ? [meetingColumnId(scope.meeting), `meeting_${scope.meeting}_continued`]
       : [homeworkColumnId(scope.assignment)];
   const isReplaced = columns.some((column) => isOverridden(device, column));
   if ('assignment' in scope && isSealed(state, personalData.register, scope.assignment, classroom.now()))

@@ -18,6 +18,7 @@ import { rightOptions, type InstructorQuestion, type OwnQuestion } from '../../b
 import { correctedOptions, ownQuestionsIn, withCurrentKeys } from './answer-keys.ts';
 import { sittingOf, ticketSittings } from '../../meetings/sittings.ts';
 import { withChangeCounted } from '../../evidence/portfolio.ts';
+import { columnOfScope } from '../../base/columns.ts';
 
 export const answerKeysPart: MarksPart<AnswerKeysDeclaration> = {
   state: {},
@@ -69,7 +70,7 @@ function evolveKeys(state: MarksState, event: OfType<MarksEvent, 'key-corrected'
     'meeting' in event
       ? rekeyTicket(state, event, question, questions)
       : { assignments: state.assignments.map((one, i) => (i + 1 === event.assignment ? { ...one, questions } : one)) };
-  const column = 'meeting' in event ? `meeting_${event.meeting}` : `homework_${event.assignment}`;
+  const column = columnOfScope(event);
   const signed = event.author && { keyCorrections: [...(state.keyCorrections ?? []), { ...event.author, column }] };
   return withCurrentKeys({ ...state, ...changes, ...signed, gradebook: withChangeCounted(state.gradebook) }, event);
 }

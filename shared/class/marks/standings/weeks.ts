@@ -1,7 +1,8 @@
 /** A week is a meeting with the homework that follows it. Week 0 has the homework from before the first meeting. */
 import { memo } from '../../base/collections.ts';
 import type { Scope } from '../../base/activities.ts';
-import { assignmentIn, attemptsAt, worksheetsAt } from '../../homework/assignments.ts';
+import { assignmentIn } from '../../homework/assignments.ts';
+import { attemptsAt, worksheetsAt } from '../../homework/attempts.ts';
 import { meetingSummaries, positionIn } from '../../meetings/meeting-list.ts';
 import type { MarksState } from '../types.ts';
 

@@ -7,7 +7,8 @@ import { hasFinalTicket, sittingOf, ticketSittings } from '../../meetings/sittin
 import { trustIn } from '../../people/devices/devices.ts';
 import { recordOf, type Register } from '../../people/records/records.ts';
 import { startOfTry } from '../../evidence/counted-try.ts';
-import { hasOneTry, hasHomeworkTry } from '../../homework/persons.ts';
+import { hasOneTry, hasHomeworkTry } from '../../homework/counted-homework.ts';
+import { done } from '../../base/decision.ts';
 
 /** Whether the pseudonym has answered anything in this meeting's exit ticket, or in homework that has one try. */
 export function hasTry(state: MarksState, scope: Scope, who: string): boolean {
@@ -47,5 +48,5 @@ export function withTryBegun(
     if (!isOnce || record === null || hasTry(state, scope, who)) return [];
     return [{ type: 'try-begun', scope, who, at, trust: trustIn(record, who), record: record.id }];
   });
-  return { ok: true, events: [...begun, ...decision.events] };
+  return done(...begun, ...decision.events);
 }

@@ -4,7 +4,7 @@ import { grouped, memo } from '../../base/collections.ts';
 import { scopeKey, workIn } from '../../evidence/evidence.ts';
 import type { Scope } from '../../base/activities.ts';
 import { columnOfScope, type ColumnId } from '../../base/columns.ts';
-import type { RecordId } from '../../base/people.ts';
+import { isMeetingPseudonym, type RecordId } from '../../base/people.ts';
 import { assignmentIn } from '../../homework/assignments.ts';
 import { lastMeeting, sittingsOf, ticketSittings } from '../../meetings/sittings.ts';
 import { trustIn } from '../../people/devices/devices.ts';
@@ -71,7 +71,7 @@ function conflictIn(stored: MarksState, scope: Scope, record: StudentRecord, dou
   const { state, people } =
     'assignment' in scope
       ? workInTime(stored, scope.assignment, record)
-      : { state: stored, people: record.pseudonyms.filter((who) => who.startsWith('s')) };
+      : { state: stored, people: record.pseudonyms.filter(isMeetingPseudonym) };
   const isMarked =
     'assignment' in scope ||
     ticketSittings(state, scope.meeting).some((sitting) => state.term.counted?.[sitting]?.ticket !== false);

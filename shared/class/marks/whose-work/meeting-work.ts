@@ -4,7 +4,7 @@ import type { Votes } from '../../meetings/discussion/discussion.ts';
 import { NO_WORK, scopeKey, workIn, type Work } from '../../evidence/evidence.ts';
 import type { Activity } from '../../base/activities.ts';
 import type { MarkPair } from '../../evidence/mark-pair.ts';
-import type { Student } from '../../base/people.ts';
+import { isMeetingPseudonym, type Student } from '../../base/people.ts';
 import type { TicketHolder } from '../../evidence/tries.ts';
 import { hasFinalTicket, isGradedByTicket, sittingOf } from '../../meetings/sittings.ts';
 import { isGame } from '../../meetings/participation/turnout.ts';
@@ -156,7 +156,7 @@ export function withCurrentWork(state: MarksState, who: Student, pseudonyms: rea
 /** The pseudonym whose try at this meeting's exit ticket counts, among the record's. Undefined if it has none. */
 export function ticketHolderIn(state: MarksState, record: StudentRecord): Student | undefined {
   const scope = { meeting: sittingOf(state).meeting };
-  const tries = record.pseudonyms.filter((who) => who.startsWith('s') && hasTry(state, scope, who));
+  const tries = record.pseudonyms.filter((who) => isMeetingPseudonym(who) && hasTry(state, scope, who));
   return countedTry(state, scope, record, tries, (who) => ticketAnswersIn(state, state.sitting, who));
 }
 

@@ -94,11 +94,10 @@ export const discussionPart: MeetingsPart<DiscussionDeclaration> = {
       const { discussion: number, option } = vote;
       const discussion = currentDiscussion(state);
       const round = discussion?.number === number ? votingRoundOf(discussion.stage) : null;
-      if (discussion === null || round === null || (vote.round ?? round) !== round)
-        return { ok: false, code: 'vote-closed' };
-      if (!discussion.question.options.some(({ id }) => id === option)) return { ok: false, code: 'no-such-option' };
+      if (discussion === null || round === null || (vote.round ?? round) !== round) return refuse('vote-closed');
+      if (!discussion.question.options.some(({ id }) => id === option)) return refuse('no-such-option');
       const isSame = discussion[round].get(student) === option;
-      return { ok: true, events: isSame ? [] : [{ type: 'discussion-voted', student, option }] };
+      return isSame ? done() : done({ type: 'discussion-voted', student, option });
     },
   },
   events: {

@@ -30,6 +30,7 @@ import { currentTraits } from '../agenda/step-traits.ts';
 import { mapped, withEntry, without } from '../../base/collections.ts';
 import type { StudentContext, OfType } from '../../base/part.ts';
 import type { WarmUp, WarmUpDeclaration } from './types.ts';
+import { refuse, done } from '../../base/decision.ts';
 
 const NO_WARM_UP: WarmUp = { solutions: new Map(), shown: null };
 
@@ -161,28 +162,28 @@ function decideWarmUp(
   { type, puzzle, moves }: SolveCommand | TryCommand,
   { protocol, by: student }: StudentContext,
 ): MeetingsDecision {
-  if (puzzle !== openPuzzle(protocol.outline, state)) return { ok: false, code: 'not-offered' };
+  if (puzzle !== openPuzzle(protocol.outline, state)) return refuse('not-offered');
   if (type === 'try') {
-    if (!isAttempt([protocol], puzzle, moves)) return { ok: false, code: 'not-offered' };
+    if (!isAttempt([protocol], puzzle, moves)) return refuse('not-offered');
     const { activities } = workIn(state.portfolio, { meeting: state.sitting }).get(student) ?? {};
     // Under the legacy rule of counting, only a solution earns participation.
     const isEarlier = state.agenda.since !== null && state.term.counted?.[state.sitting] === undefined;
     const earns = !isEarlier && activities?.[warmUpActivity(state.agenda)] !== true;
-    return { ok: true, events: earns ? [participation(state, student)] : [] };
+    return earns ? done(participation(state, student)) : done();
   }
-  if (!solvesPuzzle([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
+  if (!solvesPuzzle([protocol], puzzle, moves)) return refuse('not-solved');
   const best = currentWarmUp(state).solutions.get(student);
-  if (best !== undefined && best.length <= moves.length) return { ok: true, events: [] };
-  return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, student)] };
+  if (best !== undefined && best.length <= moves.length) return done();
+  return done({ type: 'warmed-up', student, moves }, participation(state, student));
 }
 
 function decideShowSolution(state: MeetingsState, { on }: OfType<MeetingsCommand, 'show-solution'>): MeetingsDecision {
   const { solutions, shown } = currentWarmUp(state);
-  if (on ? shown?.student !== undefined : shown === null) return { ok: true, events: [] };
-  if (!on) return { ok: true, events: [{ type: 'solution-shown', student: null }] };
+  if (on ? shown?.student !== undefined : shown === null) return done();
+  if (!on) return done({ type: 'solution-shown', student: null });
   const [shortest] = [...solutions].toSorted(([, a], [, b]) => a.length - b.length);
-  if (shortest === undefined) return { ok: false, code: 'not-solved' };
-  return { ok: true, events: [{ type: 'solution-shown', student: shortest[0] }] };
+  if (shortest === undefined) return refuse('not-solved');
+  return done({ type: 'solution-shown', student: shortest[0] });
 }
 
 function decideShowAttempt(
@@ -192,10 +193,10 @@ function decideShowAttempt(
 ): MeetingsDecision {
   const { moves, at = 0, model = false } = attempt;
   if (puzzle !== openPuzzle(protocol.outline, state) || at > moves.length || !isAttempt([protocol], puzzle, moves))
-    return { ok: false, code: 'not-offered' };
-  if (model && !solvesPuzzle([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
+    return refuse('not-offered');
+  if (model && !solvesPuzzle([protocol], puzzle, moves)) return refuse('not-solved');
   const isShown = JSON.stringify(attempt) === JSON.stringify(currentWarmUp(state).shown);
-  return { ok: true, events: isShown ? [] : [{ type: 'solution-shown', student: null, attempt }] };
+  return isShown ? done() : done({ type: 'solution-shown', student: null, attempt });
 }
 
 /** Passing through a warm-up again must not count against those who came later. */

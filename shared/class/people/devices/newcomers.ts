@@ -1,5 +1,5 @@
 /** Where a device goes that has only typed a name: into the record of that name, where it is known only if it is the first. */
-import type { Joined } from '../../base/people.ts';
+import { isHomeworkPseudonym, type Joined } from '../../base/people.ts';
 import { isStudent } from '../students.ts';
 import {
   isAdmissible,
@@ -110,7 +110,7 @@ export function placeName(
 export function hasNoDevice(lookup: DeviceLookup, record: StudentRecord): boolean {
   const { parts, pseudonyms } = record;
   return (
-    pseudonyms.every((who) => who.startsWith('p')) &&
+    pseudonyms.every(isHomeworkPseudonym) &&
     parts.every(({ devices }) => devices === undefined) &&
     !isConfirmed(lookup, record)
   );

@@ -1,7 +1,7 @@
 /** The register as rows of the store, and the records that are made from the rosters and names of earlier releases. */
 import { nameKey, sameName } from '#shared/engine/room/names.ts';
 import { grouped, memo } from '../../base/collections.ts';
-import type { CampusUser, RecordId } from '../../base/people.ts';
+import { isMeetingPseudonym, type CampusUser, type RecordId } from '../../base/people.ts';
 import { indexRoster } from '../roster/identify.ts';
 import { byArrival, type NameOf, type Register, type StoredRecord } from './records.ts';
 import { IDENTIFIERS, rosterKeysOf, type RosterEntry, type StudentKey } from '../roster/roster.ts';
@@ -98,7 +98,7 @@ function matchesOf(strays: readonly string[], known: readonly StoredRecord[], ro
     if (entry === null && key === undefined) return { who, entry: spelledAs(name), rank: null };
     const rank = key === undefined ? Number(sameName(entry?.name ?? '', name)) : 2;
     // In earlier releases, an entry could match several homework pseudonyms, but only one from meetings.
-    return { who, entry, rank: who.startsWith('s') ? rank : null };
+    return { who, entry, rank: isMeetingPseudonym(who) ? rank : null };
   });
   const matched = new Map<string, RecordId>();
   for (const [entry, own] of grouped(claims, (claim) => [claim.entry])) {

@@ -31,7 +31,7 @@ import {
   type UploadMode,
 } from './roster.ts';
 import { mergeAsUnknown, mergeRecordInto } from '../records/merges.ts';
-import type { Joined } from '../../base/people.ts';
+import { isMeetingPseudonym, type Joined } from '../../base/people.ts';
 
 export interface RosterIndex {
   /** The entries with this name, or else those that differ from it only in accents, punctuation or word order. */
@@ -226,7 +226,7 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register): 
     if (entry === undefined || others.length > 0) return [];
     return [{ record, entry, isExact: names.some((name) => sameName(name, entry.name)) }];
   });
-  const attends = ({ pseudonyms }: StudentRecord): boolean => pseudonyms.some((who) => who.startsWith('s'));
+  const attends = ({ pseudonyms }: StudentRecord): boolean => pseudonyms.some(isMeetingPseudonym);
   return matches
     .sort((a, b) => Number(b.isExact) - Number(a.isExact))
     .reduce((now, { record, entry }) => {

@@ -1,17 +1,9 @@
 import { homeworkOf } from '#shared/class/homework/assignments-part.ts';
 import type { ClassProtocols } from '#shared/class/base/protocol.ts';
-import {
-  assignmentIn,
-  attemptsAt,
-  conceptsFor,
-  isAssignedTo,
-  deadlineFor,
-  isAssignmentOpen,
-  isAcceptingWork,
-  questionCount,
-  worksheetsAt,
-  extensionOf,
-} from '#shared/class/homework/assignments.ts';
+import { assignmentIn, questionCount } from '#shared/class/homework/assignments.ts';
+import { conceptsFor, isAssignedTo } from '#shared/class/homework/assignees.ts';
+import { attemptsAt, worksheetsAt } from '#shared/class/homework/attempts.ts';
+import { deadlineFor, isAssignmentOpen, isAcceptingWork, extensionOf } from '#shared/class/homework/deadlines.ts';
 import { ownTask, type Assignment, type Homework, type WorkTerms } from '#shared/class/homework/homework.ts';
 import { isPostponed } from '#shared/class/base/clock-gaps.ts';
 import { scopeKey } from '#shared/class/evidence/evidence.ts';

@@ -6,18 +6,18 @@ import type { HomeworkState } from '#shared/class/homework/types.ts';
 import type { Assignment, Attempt, Worksheet, WorkTerms } from '#shared/class/homework/homework.ts';
 import type { Person } from '#shared/class/base/people.ts';
 import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';
+import { assignmentIn } from '#shared/class/homework/assignments.ts';
+import { conceptsFor } from '#shared/class/homework/assignees.ts';
 import {
-  assignmentIn,
   attemptByToken,
   attemptRefusal,
   attemptsAt,
   attemptToEvict,
-  conceptsFor,
   hasBegun,
   lessonOf,
   worksheetByToken,
   worksheetRefusal,
-} from '#shared/class/homework/assignments.ts';
+} from '#shared/class/homework/attempts.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
 import { examOf, type Lesson } from '#shared/learning/lessons/lesson.ts';
 import { roomStream, sessionStream } from '../../base/stream-names.ts';

@@ -1,7 +1,9 @@
 /** Finds out who is beginning a homework, and gives them a pseudonym if they need one. */
 import type { Starter, Worksheet, WorkTerms } from '#shared/class/homework/homework.ts';
 import type { Person } from '#shared/class/base/people.ts';
-import { extensionOf, isAssignedTo, starterOf, worksheetByToken } from '#shared/class/homework/assignments.ts';
+import { isAssignedTo, starterOf } from '#shared/class/homework/assignees.ts';
+import { extensionOf } from '#shared/class/homework/deadlines.ts';
+import { worksheetByToken } from '#shared/class/homework/attempts.ts';
 import {
   deviceIn,
   isAdmissible,

@@ -16,7 +16,7 @@ import { isNight, modeOf } from '#shared/engine/game/mode.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
 import type { ClassGameEntry } from '#shared/class/meetings/rooms/types.ts';
 import { hasActed } from '#shared/learning/lessons/decisions.ts';
-import { lessonOf } from '#shared/class/homework/assignments.ts';
+import { lessonOf } from '#shared/class/homework/attempts.ts';
 import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
 import type { Member } from '#shared/engine/room/events.ts';
 import type { RoomState } from '#shared/engine/room/state.ts';

@@ -1,7 +1,8 @@
 /** The grades that an earlier release gave for a class's first meeting and its homework. The gradebook keeps them. */
 import type { Grade, LegacyGrades } from '#shared/class/evidence/mark-pair.ts';
 import type { MarksState } from '#shared/class/marks/types.ts';
-import { assignmentIn, attemptsAt, questionCount } from '#shared/class/homework/assignments.ts';
+import { assignmentIn, questionCount } from '#shared/class/homework/assignments.ts';
+import { attemptsAt } from '#shared/class/homework/attempts.ts';
 import { activityByGame } from './student-activity.ts';
 import { isBetter, type LessonResult } from '#shared/learning/lessons/result.ts';
 import { pollView } from '#shared/class/meetings/polls/polls.ts';

@@ -11,7 +11,7 @@ import type { PersonalData } from '../people/personal-data.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { ClassDeps } from '../base/deps.ts';
-import { DAY_MS } from '../base/days.ts';
+import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 import { isGuest, sittingOf } from '#shared/class/meetings/sittings.ts';
 import { homeworkGrade, legacyGradesOf } from './single-grades.ts';
 import type { MarksLog } from './types.ts';

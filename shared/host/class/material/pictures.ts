@@ -13,7 +13,7 @@ import { pictureListStream, classStream, pictureStream } from '../../base/stream
 import { inSteps } from '../../base/time-slicing.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import { packToLines } from '../base/packed-text.ts';
-import { DAY_MS } from '../base/days.ts';
+import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 import type { ClassLog } from '../base/log.ts';
 
 interface AlbumEntry {

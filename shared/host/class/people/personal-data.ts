@@ -12,7 +12,7 @@ import {
   type Register,
   type StudentRecord,
 } from '#shared/class/people/records/records.ts';
-import type { Person, RecordId } from '#shared/class/base/people.ts';
+import { isMeetingPseudonym, type Person, type RecordId } from '#shared/class/base/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '#shared/class/people/roster/roster.ts';
 import type { PeopleState } from '#shared/class/people/types.ts';
 import { registerFromRows, rowsOfRegister } from '#shared/class/people/records/stored-records.ts';
@@ -166,7 +166,7 @@ export class PersonalData {
 
   /** The meeting pseudonym of the student who does homework as `person`. */
   studentOf(person: string): string | null {
-    return this.recordOf(person)?.pseudonyms.find((who) => who.startsWith('s')) ?? null;
+    return this.recordOf(person)?.pseudonyms.find(isMeetingPseudonym) ?? null;
   }
 
   /** The name, with a number if another student has it. */

@@ -14,7 +14,7 @@ import { readPersonalData, pseudonymsIn } from '../people/personal-data.ts';
 import { readReasons } from '../meetings/reasons.ts';
 import { Classroom, type LoadedClass } from './classroom.ts';
 import type { ClassDeps } from '../base/deps.ts';
-import { DAY_MS } from '../base/days.ts';
+import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
 import { hasSeats, selectableProtocols } from '#shared/engine/game/outline.ts';
 import type { RoomAccess } from '../../room/room-view.ts';
@@ -24,7 +24,7 @@ import type { OnCommit } from '../../base/stream-writer.ts';
 import { NewerStream } from '../../base/log-version.ts';
 import { DamagedStream } from '../../base/store.ts';
 import { classCodesOfAccount } from '../people/team-accounts.ts';
-import { peopleIn } from '#shared/class/homework/assignments.ts';
+import { peopleIn } from '#shared/class/homework/attempts.ts';
 
 /** A `trial` is a rehearsal that was opened without a password. It stores no pictures, and lasts a day. */
 export type ClassKind = 'real' | 'rehearsal' | 'trial';

@@ -1,5 +1,5 @@
 /** Carries out the teaching team's commands about a student's record, which reach into every subject. */
-import { peopleIn } from '#shared/class/homework/assignments.ts';
+import { peopleIn } from '#shared/class/homework/attempts.ts';
 import type { InternalClassCommand } from '#shared/class/whole/types.ts';
 import type { RecordId } from '#shared/class/base/people.ts';
 import { withoutWaitingFor } from '#shared/class/people/records/accounts.ts';

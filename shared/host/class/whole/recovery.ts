@@ -14,7 +14,7 @@ import { classStream, roomStream, rosterStream } from '../../base/stream-names.t
 import { pseudonymsIn } from '../people/personal-data.ts';
 import { readClass, type ReadingDeps } from './snapshots.ts';
 import { accountTiesIn } from '../people/team-accounts.ts';
-import { peopleIn } from '#shared/class/homework/assignments.ts';
+import { peopleIn } from '#shared/class/homework/attempts.ts';
 
 export interface StoredClassSummary {
   readonly code: string;

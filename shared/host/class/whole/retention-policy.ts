@@ -5,7 +5,7 @@ import { DELETING_DAYS, FOR_GOOD } from '#shared/class/meetings/rooms/games.ts';
 import { meetingsIn } from '#shared/class/meetings/meeting-list.ts';
 import type { RetentionDays } from '#shared/wire/class-view.ts';
 import type { HostLimits } from '../../base/deps.ts';
-import { DAY_MS } from '../base/days.ts';
+import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 
 /** A class that has nothing to lose is deleted after this long without use. */
 const EMPTY_CLASS_DAYS = 180;

@@ -2,7 +2,7 @@
  * Reads a class from its snapshot and the lines that follow it. The log remains the only truth. Snapshots and shelves are
  * caches, so whatever is missing, damaged or of another version is computed from the log again (ADR 33).
  */
-import { peopleIn } from '#shared/class/homework/assignments.ts';
+import { peopleIn } from '#shared/class/homework/attempts.ts';
 import type { Person } from '#shared/class/base/people.ts';
 import { scopeKey } from '#shared/class/evidence/evidence.ts';
 import type { Scope } from '#shared/class/base/activities.ts';

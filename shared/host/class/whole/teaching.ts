@@ -26,6 +26,7 @@ import { pairedWith } from '#shared/class/people/devices/devices.ts';
 import { partIn } from '#shared/class/people/records/records.ts';
 import { battlesResult } from '#shared/class/marks/battles-result.ts';
 import type { MeetingsLog, MeetingsHooks } from '../meetings/types.ts';
+import { isMeetingPseudonym } from '#shared/class/base/people.ts';
 
 /** The instructor's rate limit is higher, because they act for a whole class. */
 const PAYER = { who: 'instructor', times: 8 };
@@ -190,7 +191,7 @@ export class TeachingCommands {
     // An unknown device takes only its own homework with it.
     const whose = record && part?.unknown ? pairedWith(record, part) : record;
     const others = whose?.pseudonyms.filter((who) => who !== student) ?? [];
-    return others.some((who) => who.startsWith('s')) ? [] : others;
+    return others.some(isMeetingPseudonym) ? [] : others;
   }
 
   async #discussed(source: QuestionPick, rooms: readonly Room[]): Promise<QuestionToOpen> {

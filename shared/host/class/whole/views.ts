@@ -67,6 +67,7 @@ import { isLockedOut, isOverridden, type Device } from '#shared/class/people/dev
 import type { Concept } from '#shared/learning/questions/concepts.ts';
 import { helpFields } from '../marks/help-fields.ts';
 import type { SentHints } from '../meetings/sent-hints.ts';
+import { meetingColumnId } from '#shared/class/base/columns.ts';
 
 interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly protocols: ClassProtocols;
@@ -369,7 +370,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     ? null
     : studentDiscussion(state, student, withCountedVotes(state, personalData.register));
   const homework = openHomework(protocols, state, classroom.now(), record, section);
-  const isWithheld = works.length > 0 && isOverridden(device, `meeting_${sitting.meeting}`);
+  const isWithheld = works.length > 0 && isOverridden(device, meetingColumnId(sitting.meeting));
   const marked = isWithheld ? '' : counted;
   const isSealed = isTicketSealed(state, personalData.register, sitting.meeting);
   const ahead = state.agenda.steps.slice(state.agenda.at + 1);

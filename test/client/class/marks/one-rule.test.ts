@@ -5,7 +5,7 @@ import { proposedPractice } from '#client/class/homework/practice.ts';
 import { conceptColumns } from '#client/class/evidence/grids/concept-columns.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import { conceptsNeedingWork, needsPractice } from '#shared/class/evidence/standing.ts';
-import { masterySet } from '#shared/class/homework/assignments.ts';
+import { masterySet } from '#shared/class/homework/task-presets.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { attemptsAt, peopleIn, attemptToEvict } from '#shared/class/homework/assignments.ts';
+import { attemptsAt, peopleIn, attemptToEvict } from '#shared/class/homework/attempts.ts';
 import { MAX_ASSIGNMENTS, MAX_ATTEMPTS, type AttemptStart } from '#shared/class/homework/homework.ts';
 import type { ClassCommand, ClassEvent, ClassState, ClassDecision } from '#shared/class/whole/types.ts';
 import { decideClass, decideClassInternal, evolveClass, NO_CLASS } from '#shared/class/whole/class.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { questionSet } from '#shared/class/homework/assignments.ts';
+import { questionSet } from '#shared/class/homework/task-presets.ts';
 import { conceptBlueprint, coveringBlueprint } from '#shared/class/evidence/blueprint.ts';
 import type { ClassEvent } from '#shared/class/whole/types.ts';
 import { MARKING_SCHEME } from '#shared/class/evidence/mark-pair.ts';

@@ -1,6 +1,6 @@
 /** Handlers with which a student's device gets into a class: by a name, by a personal link, or by a code from another device. */
 import { randomInt } from 'node:crypto';
-import { hasBegun } from '#shared/class/homework/assignments.ts';
+import { hasBegun } from '#shared/class/homework/attempts.ts';
 import { sittingOf } from '#shared/class/meetings/sittings.ts';
 import type { Introduction } from '#shared/class/people/devices/newcomers.ts';
 import { nameIn, recordWithLink } from '#shared/class/people/records/records.ts';

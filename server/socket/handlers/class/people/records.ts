@@ -1,5 +1,5 @@
 /** Handlers for the roster, and for the students' records, names and personal links. */
-import { peopleIn } from '#shared/class/homework/assignments.ts';
+import { peopleIn } from '#shared/class/homework/attempts.ts';
 import { deletionRequests, isStudent } from '#shared/class/people/students.ts';
 import { clashesBetween } from '#shared/class/people/records/adjustments.ts';
 import { recordViews } from '#shared/class/people/records/records.ts';

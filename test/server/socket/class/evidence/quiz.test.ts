@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
 import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
-import { questionSet } from '#shared/class/homework/assignments.ts';
+import { questionSet } from '#shared/class/homework/task-presets.ts';
 import type { StudentCommand } from '#shared/class/meetings/types.ts';
 import type { WorksheetCommand } from '#shared/class/homework/homework.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';

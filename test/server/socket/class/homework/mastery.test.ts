@@ -1,7 +1,7 @@
 /** Homework that goes on until each concept is mastered. */
 import { expect, onTestFinished, test } from 'vitest';
 import { practise } from '../../../../../tools/bench/support/practice.ts';
-import { masterySet, questionSet } from '#shared/class/homework/assignments.ts';
+import { masterySet, questionSet } from '#shared/class/homework/task-presets.ts';
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { accepted, DAY, pick, TermClass } from '../../../../support/term-class.ts';
 

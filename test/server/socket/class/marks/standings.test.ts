@@ -1,7 +1,7 @@
 /** Where students stand after a meeting and its homework, and practice that gives each their own concepts. */
 import { expect, onTestFinished, test } from 'vitest';
 import { proposedPractice } from '#client/class/homework/practice.ts';
-import { masterySet } from '#shared/class/homework/assignments.ts';
+import { masterySet } from '#shared/class/homework/task-presets.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { teamClass } from '../../../../support/team-class.ts';
 import { accepted, DAY, entry, TermClass } from '../../../../support/term-class.ts';

@@ -9,7 +9,7 @@ import { systemClock } from '#server/system/system-clock.ts';
 import { inspectPicture } from '#shared/files/picture.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { pictureListStream, classStream } from '#shared/host/base/stream-names.ts';
-import { DAY_MS } from '#shared/host/class/base/days.ts';
+import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 import { NO_DOWNTIMES } from '#shared/host/base/outages.ts';
 import { deleteExpired } from '#shared/host/retention/sweep.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';

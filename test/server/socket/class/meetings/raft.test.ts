@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSimulatedClass } from '../../../../../tools/bench/support/simulated-class.ts';
 import { AGENDAS, minutesOf, presetAgendas } from '#shared/class/meetings/agenda/agenda.ts';
-import { questionSet } from '#shared/class/homework/assignments.ts';
+import { questionSet } from '#shared/class/homework/task-presets.ts';
 import { outline } from '#shared/protocols/raft/outline.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 

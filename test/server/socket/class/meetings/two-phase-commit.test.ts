@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../../../tools/bench/support/simulated-class.ts';
 import { actsCsv } from '#client/class/meetings/games/exports.ts';
-import { questionSet } from '#shared/class/homework/assignments.ts';
+import { questionSet } from '#shared/class/homework/task-presets.ts';
 import { AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';

@@ -1,7 +1,7 @@
 /** A typed name lets a device take part and hand in work. It never shows or changes anything else, and reveals no roster. */
 import { describe, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { masterySet } from '#shared/class/homework/assignments.ts';
+import { masterySet } from '#shared/class/homework/task-presets.ts';
 import { classStream } from '#shared/host/base/stream-names.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { deviceClass, NOTE, RIGHT, WRONG } from '../../../../support/device-class.ts';

@@ -5,7 +5,7 @@ import { needsOwnPassword } from '#server/socket/class-password.ts';
 import { storedPassword } from '#server/store/server-password.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
-import { DAY_MS } from '#shared/host/class/base/days.ts';
+import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 import { eventually } from '../../../../support/eventually.ts';
 import { LiveInstructor, studentsAt } from '../../../../support/live-class.ts';
 import { startServer } from '../../../../support/live-server.ts';

@@ -1,6 +1,7 @@
 /** A class that is opened from a snapshot answers exactly as one that replays its whole log. */
 import { describe, expect, test } from 'vitest';
-import { assignmentIn, worksheetsAt } from '#shared/class/homework/assignments.ts';
+import { assignmentIn } from '#shared/class/homework/assignments.ts';
+import { worksheetsAt } from '#shared/class/homework/attempts.ts';
 import type { ClassEvent, ClassState } from '#shared/class/whole/types.ts';
 import { scopeKey, workIn } from '#shared/class/evidence/evidence.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
