@@ -14,7 +14,7 @@ import {
   withAttempt,
 } from './attempts.ts';
 import { evolveEarlierWork } from './earlier-work.ts';
-import { noteOverdue } from './overdue.ts';
+import { noteOverdue } from './overdue-devices.ts';
 import type { HomeworkPart, AttemptsDeclaration, HomeworkState } from './types.ts';
 import { withoutEvidence } from '../evidence/portfolio.ts';
 

@@ -9,7 +9,7 @@ import type { Person } from '../base/people.ts';
 import { assignmentIn } from './assignments.ts';
 import { givenSheets, practiceFor } from './assignees.ts';
 import { extensionOf } from './deadlines.ts';
-import { overdueOf, withoutOverdueWork } from './overdue.ts';
+import { overdueOf, withoutOverdueWork } from './overdue-devices.ts';
 import type { StudentRecord } from '../people/records/records.ts';
 import { worksheetScore } from './worksheet-score.ts';
 import type { HomeworkState } from './types.ts';

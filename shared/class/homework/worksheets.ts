@@ -24,7 +24,7 @@ import { takesWork } from './deadlines.ts';
 import { coveringBlueprint } from '../evidence/blueprint.ts';
 import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Mastery } from '../evidence/mastery.ts';
 import { answersTo, decideQuiz, posedIn, quizView, sealedQuiz, type Quiz, type QuizView } from '../evidence/quiz.ts';
-import { noteOverdue } from './overdue.ts';
+import { noteOverdue } from './overdue-devices.ts';
 
 export interface WorksheetView {
   readonly quiz: QuizView | null;

@@ -23,7 +23,7 @@ import type { Quizzes } from '../base/questions.ts';
 import { worksheetScore } from '../homework/worksheet-score.ts';
 import { lastMeeting, sittingOf } from '../meetings/sittings.ts';
 import { trailsOf } from '../evidence/standing.ts';
-import { overdueOf } from '../homework/overdue.ts';
+import { overdueOf } from '../homework/overdue-devices.ts';
 import type { MarksState } from './types.ts';
 
 export interface ArchiveShelf {

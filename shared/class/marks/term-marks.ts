@@ -22,7 +22,7 @@ import type { Adjustment } from '../people/records/adjustments.ts';
 import { recordsIn, recordViews, type NameOf, type Register, type StudentRecord } from '../people/records/records.ts';
 import type { Gradebook, GradebookColumn, GradebookRow, HomeworkColumn, MeetingColumn } from './gradebook.ts';
 import { homeworkColumnId, meetingColumnId } from '../base/columns.ts';
-import { isAwaited, isSealed, sealingAssignment } from './homework-deadlines.ts';
+import { isAwaited, isSealed, sealingAssignment } from '../homework/awaited-work.ts';
 import type { MarkSum } from '../evidence/mark-sums.ts';
 import { marksInScope, studentMarksIn } from './scope-marks.ts';
 import { isTicketSealed } from './keys/sealed-tickets.ts';

@@ -6,7 +6,7 @@ import { isGuest, isMeetingOn, sittingOf } from '#shared/class/meetings/sittings
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
 import { isOverridden, shownIdOf } from '#shared/class/people/devices/devices.ts';
 import { homeworkColumnId } from '#shared/class/base/columns.ts';
-import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
+import { isSealed } from '#shared/class/homework/awaited-work.ts';
 import type { Person } from '#shared/class/base/people.ts';
 import type { HomeworkCaller } from '#shared/host/class/homework/identities.ts';
 import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';

@@ -8,7 +8,7 @@ import { NO_WORK, workIn } from '#shared/class/evidence/evidence.ts';
 import { homeworkColumnId, meetingColumnId } from '#shared/class/base/columns.ts';
 import type { Gradebook } from '#shared/class/marks/gradebook.ts';
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
-import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
+import { isSealed } from '#shared/class/homework/awaited-work.ts';
 import { earlierSumOf, gradebookOf } from '#shared/class/marks/term-marks.ts';
 import { ownResults } from '#shared/class/meetings/ticket/ticket-contents.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';

@@ -23,7 +23,7 @@ import {
   type Stage,
   type Standings,
 } from '../../evidence/standing.ts';
-import { isSealed } from '../homework-deadlines.ts';
+import { isSealed } from '../../homework/awaited-work.ts';
 import { scopesOfWeek, weekOf, type Week } from './weeks.ts';
 import { classNeeds } from './class-needs.ts';
 import { joinedAfterMeeting } from '../joining.ts';

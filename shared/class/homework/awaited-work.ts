@@ -1,25 +1,25 @@
 /** What a homework's deadlines mean for its marks: whose work is still awaited, and whether its keys are sealed. */
 import { finalAt, type ClockGap } from '../base/clock-gaps.ts';
-import type { Assignment } from '../homework/homework.ts';
+import type { Assignment } from './homework.ts';
 import type { Section } from '../base/sections.ts';
-import { assignmentIn } from '../homework/assignments.ts';
-import { deadlineFor, isAcceptingWork, extensionOf } from '../homework/deadlines.ts';
+import { assignmentIn } from './assignments.ts';
+import { deadlineFor, isAcceptingWork, extensionOf } from './deadlines.ts';
 import { recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
 import { sectionOf } from '../people/sections.ts';
-import type { MarksState } from './types.ts';
+import type { HomeworkState } from './types.ts';
 
 /** For this long after the clock has jumped ahead, a deadline that it has jumped over may turn out not to have passed. */
 const DOUBT_MS = 24 * 60 * 60_000;
 
 /** The assignment, if its keys are hidden for as long as anybody can answer. */
-export function sealingAssignment(state: MarksState, number: number): Assignment | null {
+export function sealingAssignment(state: HomeworkState, number: number): Assignment | null {
   const assignment = assignmentIn(state, number);
   const task = assignment !== null && 'task' in assignment ? assignment.task : null;
   return task?.kind === 'own' && task.sealed ? assignment : null;
 }
 
 /** Whether students must not see this homework's keys and marks yet, because somebody may still answer. */
-export function isSealed(state: MarksState, register: Register, number: number, now: number): boolean {
+export function isSealed(state: HomeworkState, register: Register, number: number, now: number): boolean {
   const assignment = sealingAssignment(state, number);
   if (assignment === null) return false;
   const doubted = state.clockGaps?.filter((gap) => now < Math.min(gap.to + DOUBT_MS, finalAt(gap))) ?? [];
