@@ -3,8 +3,8 @@ import type { Concept } from '../../learning/questions/concepts.ts';
 import type { Starter, Worksheet } from './homework.ts';
 import { isHomeworkPseudonym, type RecordId } from '../base/people.ts';
 import type { HomeworkState } from './types.ts';
-import { hasBegun } from './attempts.ts';
-import { givenTo, isRestarted } from './assignments.ts';
+import { hasBegun, startsAt } from './attempts.ts';
+import { isRestarted } from './assignments.ts';
 import { workIn } from '../evidence/evidence.ts';
 
 /** What homework needs of a student's record. */
@@ -67,4 +67,16 @@ export function practiceFor(state: HomeworkState, number: number, record: Assign
 export function hasFinished({ portfolio }: HomeworkState, assignment: number, record: Assignee | null): boolean {
   const isDone = (who: string) => workIn(portfolio, { assignment }).get(who)?.activities['homework end'] === true;
   return record?.pseudonyms.some((who) => isHomeworkPseudonym(who) && isDone(who)) ?? false;
+}
+
+/**
+ * The pseudonyms whose work on an assignment shows that it was given to the student. A device that has only typed a name may do any
+ * assignment, and that changes neither whom it is for nor their concepts. Earlier releases didn't note under whose name work began.
+ */
+function givenTo(state: HomeworkState, number: number, { pseudonyms, parts }: Assignee): readonly string[] {
+  const unknown = parts.flatMap((part) => (part.unknown ? part.pseudonyms : []));
+  return pseudonyms.filter((who) => {
+    const by = startsAt(state, number, who)[0]?.by;
+    return !unknown.includes(who) && (by === undefined || (by.trust !== 'unknown' && by.isChosen === true));
+  });
 }

@@ -6,8 +6,6 @@ import type { Person } from '../base/people.ts';
 import type { HomeworkState } from './types.ts';
 import type { SchemeField } from '../evidence/mark-pair.ts';
 import type { InstructorQuestion } from '../base/questions.ts';
-import { startsAt } from './attempts.ts';
-import type { Assignee } from './assignees.ts';
 
 export function draftIn({ drafts = [] }: HomeworkState, id: number | undefined): HomeworkDraft | undefined {
   return drafts.find((one) => one.id === id)?.homework;
@@ -21,18 +19,6 @@ export function homeworkCount({ assignments, drafts = [] }: HomeworkState): numb
 export function assignmentIn({ assignments }: HomeworkState, number: number): Assignment | null {
   const found = assignments[number - 1];
   return found === undefined || found.gone ? null : found;
-}
-
-/**
- * The pseudonyms whose work on an assignment shows that it was given to the student. A device that has only typed a name may do any
- * assignment, and that changes neither whom it is for nor their concepts. Earlier releases didn't note under whose name work began.
- */
-export function givenTo(state: HomeworkState, number: number, { pseudonyms, parts }: Assignee): readonly string[] {
-  const unknown = parts.flatMap((part) => (part.unknown ? part.pseudonyms : []));
-  return pseudonyms.filter((who) => {
-    const by = startsAt(state, number, who)[0]?.by;
-    return !unknown.includes(who) && (by === undefined || (by.trust !== 'unknown' && by.isChosen === true));
-  });
 }
 
 export function isRestarted({ assignments }: HomeworkState, assignment: number, who: Person): boolean {
