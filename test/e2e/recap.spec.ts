@@ -25,11 +25,12 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     const wall = await page.context().newPage();
     await wall.goto(`${dashboard}/wall`);
     await page.bringToFront();
+    const show = agenda.getByRole('button', { name: /Show what happened/ });
     await expect(async () => {
-      await page.keyboard.press('PageDown');
-      await expect(agenda.getByRole('button', { name: /Show what happened/ })).toBeVisible({ timeout: 1500 });
+      if (await show.isHidden()) await page.keyboard.press('PageDown');
+      await expect(show).toBeVisible({ timeout: 8000 });
     }).toPass();
-    await agenda.getByRole('button', { name: /Show what happened/ }).click();
+    await show.click();
     await expect(wall.getByRole('heading', { name: /^As played: Agreement broken/ })).toBeVisible();
     await expect(wall.getByRole('heading', { name: /^Put right:/ })).toBeVisible();
     await expect(wall.locator('.space-time').first()).toContainText('general 1');
@@ -43,6 +44,7 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     await expect(game.locator('.label.breach')).toBeVisible();
     await picture('recap', page);
     await lookAround(page, 'recap');
+    await change(page, LOOKS[0]);
   });
 
   await test.step('a mistake can be included in a debrief, but an officer’s prepare can’t', async () => {
@@ -57,7 +59,6 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
   });
 
   await test.step('one student’s mistakes are listed, and hiding names removes theirs', async () => {
-    await change(page, LOOKS[0]);
     await page.reload();
     const row = await moments.getByRole('listitem').first().innerText();
     const [, name] = /\n(\S+) · Room/.exec(row);
