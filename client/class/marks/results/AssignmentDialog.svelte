@@ -1,10 +1,10 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
-  import type { AssignmentView, LessonAssignmentView } from '#shared/wire/class-view.ts';
+  import type { AssignmentView } from '#shared/wire/class-view.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { m } from '#messages';
   import { inviteAddress, joinLink } from '#client/platform/net/invite-address.svelte.ts';
-  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
   import AddressChoice from '#client/ui/parts/AddressChoice.svelte';
   import Dialog from '#client/ui/parts/Dialog.svelte';
   import QrCode from '#client/ui/parts/QrCode.svelte';
@@ -12,33 +12,26 @@
   import { deadlineWords } from '#client/ui/words/dates.ts';
   import { homeworkTitle, homeworkWords } from '#client/ui/words/homework.ts';
   import DeadlineField from '../../base/parts/DeadlineField.svelte';
-  import { withStudents } from '../best-attempts.ts';
-  import CsvButton from '../../base/parts/CsvButton.svelte';
-  import { indexByAlias } from '../../people/students.ts';
-  import { attemptsCsv } from '../exports/attempts-csv.ts';
-  import SectionFilter from '../../people/sections/SectionFilter.svelte';
-  import { sectionFileSuffix, inSection } from '../../people/sections/sections.ts';
   import { isAssignmentOpen } from '#shared/class/homework/deadlines.ts';
   import LaptopNote from '../../homework/assign/LaptopNote.svelte';
   import MeetingSelect from '../../homework/assign/MeetingSelect.svelte';
   import SectionDeadlines from '../../homework/assign/SectionDeadlines.svelte';
   import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import CopyLink from '../../base/parts/CopyLink.svelte';
-  import TickBox from '#client/ui/parts/TickBox.svelte';
 
   interface Props extends DashboardProps {
     assignment: AssignmentView;
     onresults: () => void;
     onclose: () => void;
+    /** What the marks add at the end. */
+    children?: Snippet;
   }
-  let { model, view, assignment, onresults, onclose }: Props = $props();
+  let { model, view, assignment, onresults, onclose, children }: Props = $props();
 
   /** The server sends no update when a deadline passes, so a local clock is needed. */
   const clock = new PolledValue(() => Date.now());
 
   let deadline = $state<DeadlineField>();
-  let section = $state<string | null>(null);
-  let isNameless = $state(false);
   /** The deadline when the instructor began to edit it. */
   let editedFrom: number | null | undefined;
   let hasConflict = $state(false);
@@ -78,16 +71,6 @@
     editedFrom = undefined;
     hasConflict = (await saving)?.code === 'changed-meanwhile';
     if (hasConflict) model.refusal = null;
-  }
-
-  async function attemptsText(lesson: LessonAssignmentView) {
-    const results = await withRetry(() => model.request('results', { assignment: number }));
-    if (!results.ok) return results;
-    const reply = await withRetry(() => model.request('records', {}));
-    if (!reply.ok) return reply;
-    const students = indexByAlias(inSection(reply.records, section));
-    const kept = results.attempts.filter(({ person }) => section === null || students.has(person));
-    return attemptsCsv(lesson, withStudents(kept, students), !isNameless);
   }
 </script>
 
@@ -147,17 +130,7 @@
         </SureButton>
       {/if}
     </div>
-    {#if 'lesson' in assignment && attempts > 0}
-      <div class="line-2">
-        <SectionFilter {view} bind:section />
-        <CsvButton
-          name="assignment-{number}{sectionFileSuffix(section)}.csv"
-          label={m.assign_csv()}
-          text={() => attemptsText(assignment)}
-        />
-        <TickBox label={m.assign_nameless()} bind:checked={isNameless} />
-      </div>
-    {/if}
+    {@render children?.()}
   </div>
 </Dialog>
 {#if asksToClose}

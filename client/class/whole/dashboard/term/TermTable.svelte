@@ -24,6 +24,7 @@
   import { watchGradebook } from '#client/class/marks/watch-gradebook.svelte.ts';
   import AssignmentDialog from '#client/class/marks/results/AssignmentDialog.svelte';
   import HomeworkCell from '#client/class/homework/HomeworkCell.svelte';
+  import AttemptsDownload from '#client/class/marks/exports/AttemptsDownload.svelte';
   import MeetingResult from '#client/class/marks/results/MeetingResult.svelte';
   import { understandingAt } from '#client/class/marks/results/results.ts';
   import SittingCell from './SittingCell.svelte';
@@ -235,7 +236,9 @@
     assignment={shown}
     onresults={() => onresults(shown.assignment)}
     onclose={() => (shownNumber = null)}
-  />
+  >
+    {#if 'lesson' in shown && shown.attempts > 0}<AttemptsDownload {model} {view} assignment={shown} />{/if}
+  </AssignmentDialog>
 {/if}
 {#if starting !== null}
   {const { meeting, section, from } = $derived(starting)}

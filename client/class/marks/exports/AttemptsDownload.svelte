@@ -1,0 +1,38 @@
+<script lang="ts">
+  import type { LessonAssignmentView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
+  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
+  import type { DashboardProps } from '../../base/class-model.svelte.ts';
+  import CsvButton from '../../base/parts/CsvButton.svelte';
+  import SectionFilter from '../../people/sections/SectionFilter.svelte';
+  import { sectionFileSuffix, inSection } from '../../people/sections/sections.ts';
+  import { indexByAlias } from '../../people/students.ts';
+  import { withStudents } from '../best-attempts.ts';
+  import { attemptsCsv } from './attempts-csv.ts';
+
+  let { model, view, assignment }: DashboardProps & { assignment: LessonAssignmentView } = $props();
+
+  let section = $state<string | null>(null);
+  let isNameless = $state(false);
+
+  async function attemptsText() {
+    const results = await withRetry(() => model.request('results', { assignment: assignment.assignment }));
+    if (!results.ok) return results;
+    const reply = await withRetry(() => model.request('records', {}));
+    if (!reply.ok) return reply;
+    const students = indexByAlias(inSection(reply.records, section));
+    const kept = results.attempts.filter(({ person }) => section === null || students.has(person));
+    return attemptsCsv(assignment, withStudents(kept, students), !isNameless);
+  }
+</script>
+
+<div class="line-2">
+  <SectionFilter {view} bind:section />
+  <CsvButton
+    name="assignment-{assignment.assignment}{sectionFileSuffix(section)}.csv"
+    label={m.assign_csv()}
+    text={attemptsText}
+  />
+  <TickBox label={m.assign_nameless()} bind:checked={isNameless} />
+</div>
