@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Gradebook } from '#shared/class/marks/gradebook.ts';
-  import { isAssignmentOpen } from '#shared/class/homework/deadlines.ts';
+  import { isOpenForAnySection } from '#shared/class/homework/deadlines.ts';
   import { m } from '#messages';
   import { dayWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
@@ -25,7 +25,7 @@
     const due = one.until !== null && m.homework_due({ day: dayWords(one.until) });
     if ('id' in one) return [!(isDue && mayEdit) && m.draft_state(), due].filter(Boolean).join(' · ');
     const progress = book && homeworkProgressOf(book, one);
-    const state = isAssignmentOpen(one, now) ? [m.homework_open(), due] : [m.homework_closed()];
+    const state = isOpenForAnySection(one, now) ? [m.homework_open(), due] : [m.homework_closed()];
     return [...state, progress && progress.all > 0 && m.homework_done(progress)].filter(Boolean).join(' · ');
   }
 </script>

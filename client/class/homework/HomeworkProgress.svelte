@@ -1,6 +1,6 @@
 <script lang="ts">
   import { homeworkColumnId } from '#shared/class/base/columns.ts';
-  import { isAssignmentOpen } from '#shared/class/homework/deadlines.ts';
+  import { isOpenForAnySection } from '#shared/class/homework/deadlines.ts';
   import type { AssignmentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '#messages';
@@ -30,7 +30,7 @@
       <bdi>{homeworkTitle(one)}</bdi>
     </a>
     <span class="chip soft-good">{progress?.begun ? m.homework_progress(progress) : m.homework_assigned()}</span>
-    {#if !isAssignmentOpen(one, Date.now())}
+    {#if !isOpenForAnySection(one, Date.now())}
       <span>{m.homework_closed()}</span>
     {:else if one.until !== null}
       <span>{m.assign_until_time({ time: deadlineWords(one.until) })}</span>

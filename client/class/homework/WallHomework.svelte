@@ -1,12 +1,12 @@
 <script lang="ts" module>
-  import { deadlineFor, isAcceptingWork } from '#shared/class/homework/deadlines.ts';
+  import { deadlineFor, isOpenForStudent } from '#shared/class/homework/deadlines.ts';
   import type { AssignmentView, DashboardView } from '#shared/wire/class-view.ts';
 
   /** The two newest assignments that are open to the students in the room. More QR codes would be too small to scan. */
   export function projectedHomework({ assignments, recess, sittings }: DashboardView): readonly AssignmentView[] {
     const section = (recess ?? sittings?.at(-1))?.section ?? null;
     return assignments
-      .filter((one) => !one.records && isAcceptingWork(one, Date.now(), 0, section))
+      .filter((one) => !one.records && isOpenForStudent(one, Date.now(), 0, section))
       .map((one) => ({ ...one, until: deadlineFor(one, section) }))
       .slice(-2);
   }

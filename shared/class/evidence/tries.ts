@@ -1,8 +1,6 @@
 /** A try is one pseudonym's answers to work that can be done only once. docs/instructors/students.md says which try counts. */
-import type { Work } from './evidence.ts';
 import type { Scope } from '../base/activities.ts';
 import type { RecordId, Student, Trust } from '../base/people.ts';
-import type { Section } from '../base/sections.ts';
 
 export interface TryStart {
   /** Milliseconds since 1970. It is only shown: the log's order says which try was first. */
@@ -23,14 +21,4 @@ export interface TryBegun extends TryStart {
 export interface TicketHolder {
   readonly counted: Student;
   readonly latest: Student;
-}
-
-/** An unknown device went on with homework after its student's time was up. This is what it had done until then. */
-export interface Overdue {
-  /** Milliseconds since 1970. All its work counts if the student gets an extension or a deadline beyond this. */
-  readonly at: number;
-  readonly section?: Section;
-  readonly answers: number;
-  readonly solved: number;
-  readonly activities: Work['activities'];
 }

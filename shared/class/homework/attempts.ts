@@ -14,7 +14,7 @@ import {
 } from './homework.ts';
 import type { Person } from '../base/people.ts';
 import type { HomeworkState } from './types.ts';
-import { takesWork } from './deadlines.ts';
+import { acceptsWorkFromDevice } from './deadlines.ts';
 import { assignmentIn } from './assignments.ts';
 
 export function hasBegun({ worksheets, attemptRooms }: HomeworkState, assignment: number, who: Person): boolean {
@@ -77,7 +77,7 @@ export function attemptRefusal(
   const assignment = assignmentIn(state, number);
   const seats = assignment && seatsAt(assignment, lesson);
   if (assignment === null || seats === null) return 'unknown-assignment';
-  if (!takesWork(assignment, at, terms)) return 'assignment-closed';
+  if (!acceptsWorkFromDevice(assignment, at, terms)) return 'assignment-closed';
   if (!seats.includes(role)) return 'no-such-seat';
   return !isExpected && attemptsAt(state, number).length >= MAX_ATTEMPTS ? 'attempts-used' : null;
 }
@@ -88,7 +88,7 @@ export function worksheetRefusal(
 ): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | null {
   const assignment = assignmentIn(state, number);
   if (assignment === null || !('task' in assignment)) return 'unknown-assignment';
-  if (!takesWork(assignment, at, terms)) return 'assignment-closed';
+  if (!acceptsWorkFromDevice(assignment, at, terms)) return 'assignment-closed';
   const sheets = state.worksheets.get(number);
   return !isExpected && !sheets?.has(person) && (sheets?.size ?? 0) >= MAX_ATTEMPTS ? 'attempts-used' : null;
 }

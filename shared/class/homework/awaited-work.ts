@@ -3,7 +3,7 @@ import { finalAt, type ClockGap } from '../base/clock-gaps.ts';
 import type { Assignment } from './homework.ts';
 import type { Section } from '../base/sections.ts';
 import { assignmentIn } from './assignments.ts';
-import { deadlineFor, isAcceptingWork, extensionOf } from './deadlines.ts';
+import { deadlineFor, isOpenForStudent, extensionOf } from './deadlines.ts';
 import { recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
 import { sectionOf } from '../people/sections.ts';
 import type { HomeworkState } from './types.ts';
@@ -26,7 +26,7 @@ export function isSealed(state: HomeworkState, register: Register, number: numbe
   const mayAnswer = (record: StudentRecord | null): boolean => {
     const extension = extensionOf(record, number);
     const section = record && sectionOf(state, register, record.id);
-    const isOpenAt = (time: number): boolean => isAcceptingWork(assignment, time, extension, section);
+    const isOpenAt = (time: number): boolean => isOpenForStudent(assignment, time, extension, section);
     // A gap moves every deadline out of itself, so one that lies in it was set afterwards, perhaps by the right time.
     const hasSkipped = ({ from, to }: ClockGap): boolean => isOpenAt(from) && !isOpenAt(to);
     return isAwaited(assignment, now, extension, section) || doubted.some(hasSkipped);
@@ -42,5 +42,5 @@ export function isAwaited(
   section: Section | null,
 ): boolean {
   const isLapsed = assignment.lapsed?.includes(Math.max(extension ?? 0, deadlineFor(assignment, section) ?? 0));
-  return isLapsed === true || isAcceptingWork(assignment, now, extension, section);
+  return isLapsed === true || isOpenForStudent(assignment, now, extension, section);
 }

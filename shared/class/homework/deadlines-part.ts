@@ -3,7 +3,7 @@
  * students' records.
  */
 import { deadlineAfter, movedBy, type ClockGap } from '../base/clock-gaps.ts';
-import type { Assignment } from './homework.ts';
+import type { Assignment, Overdue } from './homework.ts';
 import type { Section } from '../base/sections.ts';
 import { withTerms, assignmentIn } from './assignments.ts';
 import { deadlinesAfter } from './deadlines.ts';
@@ -13,7 +13,6 @@ import { isUnknownSection, withSectionRenamed } from '../people/sections.ts';
 import { refuse, done } from '../base/decision.ts';
 import { overdueAfter } from './overdue-devices.ts';
 import type { Person } from '../base/people.ts';
-import type { Overdue } from '../evidence/tries.ts';
 import { withEntry, withoutEntry, mapped, without } from '../base/collections.ts';
 
 export const deadlinesPart: HomeworkPart<DeadlinesDeclaration> = {

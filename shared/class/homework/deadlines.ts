@@ -6,7 +6,7 @@ import type { StudentRecord } from '../people/records/records.ts';
 import { homeworkColumnId } from '../base/columns.ts';
 
 /** Whether a student may still work on the assignment. An extension holds even after the assignment was closed by hand. */
-export function isAcceptingWork(
+export function isOpenForStudent(
   terms: Pick<AssignmentTerms, 'open' | 'until' | 'deadlines'>,
   now: number,
   extension = 0,
@@ -15,13 +15,20 @@ export function isAcceptingWork(
   return now < extension || (terms.open && now < (deadlineFor(terms, section) ?? Infinity));
 }
 
-export function takesWork(terms: AssignmentTerms, now: number, { extension, section, mayBeLate }: WorkTerms): boolean {
-  return mayBeLate === true || isAcceptingWork(terms, now, extension, section);
+export function acceptsWorkFromDevice(
+  terms: AssignmentTerms,
+  now: number,
+  { extension, section, isProvisionalDevice }: WorkTerms,
+): boolean {
+  return isProvisionalDevice === true || isOpenForStudent(terms, now, extension, section);
 }
 
-export function isAssignmentOpen(terms: Pick<AssignmentTerms, 'open' | 'until' | 'deadlines'>, now: number): boolean {
+export function isOpenForAnySection(
+  terms: Pick<AssignmentTerms, 'open' | 'until' | 'deadlines'>,
+  now: number,
+): boolean {
   const sections = terms.deadlines?.map(({ section }) => section) ?? [];
-  return [null, ...sections].some((section) => isAcceptingWork(terms, now, 0, section));
+  return [null, ...sections].some((section) => isOpenForStudent(terms, now, 0, section));
 }
 
 export function deadlineFor(

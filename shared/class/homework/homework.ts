@@ -13,6 +13,7 @@ import type { Section, SectionDeadline } from '../base/sections.ts';
 import type { SolveCommand } from '../meetings/puzzles/puzzle-attempts.ts';
 import type { GeneratorField } from '../../learning/questions/question.ts';
 import type { TryStart } from '../evidence/tries.ts';
+import type { Work } from '../evidence/evidence.ts';
 
 /** Each assignment keeps a lesson of up to 12 KiB, and the class is held in memory. Drafts count too. */
 export const MAX_ASSIGNMENTS = 40;
@@ -146,7 +147,7 @@ export interface WorkTerms {
   readonly extension?: number | undefined;
   readonly section?: Section | null;
   /** Their device isn't told of extensions, so its work is taken at any time. */
-  readonly mayBeLate?: boolean;
+  readonly isProvisionalDevice?: boolean;
 }
 
 export interface Attempt {
@@ -228,3 +229,13 @@ export type WorksheetCommand = QuizCommand | SolveCommand | SubmitDesign;
 
 /** Checking a design takes a search, so the server does that before the class decides. */
 export type CheckedCommand = QuizCommand | SolveCommand | (SubmitDesign & { readonly passes: boolean });
+
+/** An unknown device went on with homework after its student's time was up. This is what it had done until then. */
+export interface Overdue {
+  /** Milliseconds since 1970. All its work counts if the student gets an extension or a deadline beyond this. */
+  readonly at: number;
+  readonly section?: Section;
+  readonly answers: number;
+  readonly solved: number;
+  readonly activities: Work['activities'];
+}

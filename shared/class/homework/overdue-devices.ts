@@ -1,11 +1,10 @@
 /** An unknown device isn't told of its student's extensions. So it may work after the deadline, which counts only with one. */
 import { withEntry, withoutEntry } from '../base/collections.ts';
 import { NO_WORK, scopeKey, workIn } from '../evidence/evidence.ts';
-import type { AssignmentTerms, Worksheet, WorkTerms } from './homework.ts';
+import type { AssignmentTerms, Worksheet, WorkTerms, Overdue } from './homework.ts';
 import type { Person } from '../base/people.ts';
-import type { Overdue } from '../evidence/tries.ts';
 import { assignmentIn } from './assignments.ts';
-import { isAcceptingWork } from './deadlines.ts';
+import { isOpenForStudent } from './deadlines.ts';
 import type { HomeworkState, HomeworkEvent } from './types.ts';
 
 /** What a person had done in time. Undefined if all their work counts. */
@@ -26,7 +25,7 @@ export function noteOverdue(
 ): readonly HomeworkEvent[] {
   const terms = assignmentIn(state, assignment);
   const event = { type: 'overdue-set', assignment, person } as const;
-  if (terms === null || isAcceptingWork(terms, at, extension, section))
+  if (terms === null || isOpenForStudent(terms, at, extension, section))
     return state.overdue?.get(assignment)?.has(person) ? [event] : [];
   if (overdueOf(state, assignment, person, extension)) return [];
   const { evidence, shelved, activities } = workIn(state.portfolio, { assignment }).get(person) ?? NO_WORK;
@@ -44,7 +43,7 @@ export function overdueAfter(
   const terms = assignmentIn(state, assignment);
   const people = state.overdue?.get(assignment);
   if (terms === null || people === undefined) return {};
-  const late = [...people].filter(([, { at, section }]) => !isAcceptingWork({ ...terms, ...change }, at, 0, section));
+  const late = [...people].filter(([, { at, section }]) => !isOpenForStudent({ ...terms, ...change }, at, 0, section));
   return { overdue: withEntry(state.overdue, assignment, new Map(late)) };
 }
 

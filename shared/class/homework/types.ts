@@ -18,12 +18,12 @@ import type {
   WorksheetStart,
   WorkTerms,
   Starter,
+  Overdue,
 } from './homework.ts';
 import type { MeetingKey } from '../meetings/meeting.ts';
 import type { Person } from '../base/people.ts';
 import type { LessonResult } from '../../learning/lessons/result.ts';
 import type { LessonRole } from '../../learning/lessons/goals.ts';
-import type { Overdue } from '../evidence/tries.ts';
 import type { Section } from '../base/sections.ts';
 
 export type HomeworkState = MeetingsState &

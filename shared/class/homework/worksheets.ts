@@ -20,7 +20,7 @@ import { workIn } from '../evidence/evidence.ts';
 import type { Student } from '../base/people.ts';
 import type { ClassProtocols } from '../base/protocol.ts';
 import { assignmentIn, hasSharedBlueprint, assignmentScheme, ownQuestionsOf } from './assignments.ts';
-import { takesWork } from './deadlines.ts';
+import { acceptsWorkFromDevice } from './deadlines.ts';
 import { coveringBlueprint } from '../evidence/blueprint.ts';
 import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Mastery } from '../evidence/mastery.ts';
 import { answersTo, decideQuiz, posedIn, quizView, sealedQuiz, type Quiz, type QuizView } from '../evidence/quiz.ts';
@@ -42,7 +42,7 @@ export function decideWorksheet(
   const assignment = assignmentIn(state, number);
   const sheet = state.worksheets.get(number)?.get(person);
   if (assignment === null || !('task' in assignment) || !sheet) return refuse('unknown-assignment');
-  if (!takesWork(assignment, now, terms)) return refuse('assignment-closed');
+  if (!acceptsWorkFromDevice(assignment, now, terms)) return refuse('assignment-closed');
   const decision = decideOnSheet(protocols, state, assignment.task, sheet, command, { student, now });
   if (!decision.ok || decision.events.length === 0) return decision;
   return done(...noteOverdue(state, { assignment: number, person, at: now, ...terms }), ...decision.events);

@@ -14,7 +14,7 @@ import {
 } from '../evidence/mark-pair.ts';
 import type { RecordId } from '../base/people.ts';
 import { isAssignedTo } from '../homework/assignees.ts';
-import { deadlineFor, isAcceptingWork, isAssignmentOpen, extensionOf } from '../homework/deadlines.ts';
+import { deadlineFor, isOpenForStudent, isOpenForAnySection, extensionOf } from '../homework/deadlines.ts';
 import { hasLegacyGrades } from '../meetings/rooms/games.ts';
 import { hasFinalTicket, sittingOf } from '../meetings/sittings.ts';
 import { deletionRequests } from '../people/students.ts';
@@ -193,9 +193,13 @@ function heldUntilDue(state: MarksState, register: Register, now: number, column
   const assignment = heading.kind === 'homework' && sealingAssignment(state, heading.assignment);
   if (!assignment) return column;
   const isPending: Column['isPending'] = (record, marks) =>
-    isAcceptingWork(assignment, now, extensionOf(record, heading.assignment), sectionOf(state, register, record.id)) ||
+    isOpenForStudent(assignment, now, extensionOf(record, heading.assignment), sectionOf(state, register, record.id)) ||
     column.isPending(record, marks);
-  return { ...column, heading: { ...heading, ...(isAssignmentOpen(assignment, now) && { sealed: true }) }, isPending };
+  return {
+    ...column,
+    heading: { ...heading, ...(isOpenForAnySection(assignment, now) && { sealed: true }) },
+    isPending,
+  };
 }
 
 /** A meeting in which nobody was marked has no column. */
@@ -280,7 +284,7 @@ function homeworkColumns(
     const ownSection = sectionOf(state, register, only);
     const until = deadlineFor(assignment, ownSection);
     const what = 'task' in assignment ? { task: assignment.task } : { lesson: { title: assignment.lesson.title } };
-    const open = isAcceptingWork(assignment, now, 0, ownSection) && ({ open: true } as const);
+    const open = isOpenForStudent(assignment, now, 0, ownSection) && ({ open: true } as const);
     // An earlier release gave one grade, which doesn't say whether the work is finished.
     const isLegacy = !('task' in assignment) && hasLegacyGrades(state, { assignment: i + 1 });
     const counted = memo<CountedHomework>();

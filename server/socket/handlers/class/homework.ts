@@ -55,7 +55,7 @@ export const HOMEWORK_HANDLERS = {
         ...(isMeetingFor(classroom, reader) && { meetingOn: true }),
         ...(reader !== undefined && { yours: true }),
         ...(name !== null && { name }),
-        ...(terms.mayBeLate && { provisional: true }),
+        ...(terms.isProvisionalDevice && { provisional: true }),
         ...(device && hasTried(device.own) && !hasTried(device.held) && { triedElsewhere: true }),
         ...(device && !isAssignedTo(state, number, device.own) && { notAssigned: true }),
         ...(!device && assignment.deadlines && { deadlines: assignment.deadlines }),

@@ -3,7 +3,7 @@ import type { ClassProtocols } from '#shared/class/base/protocol.ts';
 import { assignmentIn, questionCount } from '#shared/class/homework/assignments.ts';
 import { conceptsFor, isAssignedTo } from '#shared/class/homework/assignees.ts';
 import { attemptsAt, worksheetsAt } from '#shared/class/homework/attempts.ts';
-import { deadlineFor, isAssignmentOpen, isAcceptingWork, extensionOf } from '#shared/class/homework/deadlines.ts';
+import { deadlineFor, isOpenForAnySection, isOpenForStudent, extensionOf } from '#shared/class/homework/deadlines.ts';
 import { ownTask, type Assignment, type Homework, type WorkTerms } from '#shared/class/homework/homework.ts';
 import { isPostponed } from '#shared/class/base/clock-gaps.ts';
 import { scopeKey } from '#shared/class/evidence/evidence.ts';
@@ -113,12 +113,12 @@ export function assignmentCard(
 export function deadlineView(
   assignment: Assignment,
   now: number,
-  { extension: own, section = null, mayBeLate }: WorkTerms,
+  { extension: own, section = null, isProvisionalDevice }: WorkTerms,
 ): DeadlineView {
-  const extension = mayBeLate ? undefined : own;
+  const extension = isProvisionalDevice ? undefined : own;
   return {
     until: deadlineOf(assignment, extension, section),
-    open: isAcceptingWork(assignment, now, extension, section),
+    open: isOpenForStudent(assignment, now, extension, section),
     now,
   };
 }
@@ -150,7 +150,8 @@ export function openHomework(
   return state.assignments.flatMap((assignment, i) => {
     const { title, gone } = assignment;
     const extension = extensionOf(record, i + 1);
-    if (gone || !isAcceptingWork(assignment, now, extension, section) || !isAssignedTo(state, i + 1, record)) return [];
+    if (gone || !isOpenForStudent(assignment, now, extension, section) || !isAssignedTo(state, i + 1, record))
+      return [];
     const finished = countedHomework(protocols, state, i + 1, record).isFinished && ({ finished: true } as const);
     return [
       {
@@ -169,7 +170,7 @@ export function openHomework(
 export function publicHomework(state: HomeworkState, now: number): readonly OpenHomework[] {
   return state.assignments.flatMap((assignment, i) => {
     const { title, gone, until, deadlines = [] } = assignment;
-    if (gone || !isAssignmentOpen(assignment, now)) return [];
+    if (gone || !isOpenForAnySection(assignment, now)) return [];
     return { assignment: i + 1, title, until: deadlines.length > 0 ? null : until, ...workOf(assignment) };
   });
 }

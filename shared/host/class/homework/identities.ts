@@ -71,9 +71,9 @@ export class HomeworkIdentities {
 
   /** The deadline that applies to a record's work from one of its devices. An unknown device's is never told of an extension. */
   termsOf(record: StudentRecord | null, part: DevicePart | null, assignment: number): WorkTerms {
-    const mayBeLate = isProvisional(part);
-    const extension = part?.unknown && !mayBeLate ? undefined : extensionOf(record, assignment);
-    return { extension, section: record && this.#personalData.sectionOf(record.id), mayBeLate };
+    const isProvisionalDevice = isProvisional(part);
+    const extension = part?.unknown && !isProvisionalDevice ? undefined : extensionOf(record, assignment);
+    return { extension, section: record && this.#personalData.sectionOf(record.id), isProvisionalDevice };
   }
 
   termsOfPerson(person: Person, assignment: number): WorkTerms {

@@ -2,7 +2,7 @@
 import { fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import OwnMarks from '#client/class/marks/student/OwnMarks.svelte';
-import AssignmentDialog from '#client/class/marks/results/AssignmentDialog.svelte';
+import AssignmentDialog from '#client/class/homework/assign/AssignmentDialog.svelte';
 import RosterCard from '#client/class/people/roster/RosterCard.svelte';
 import StudentDialog from '#client/class/whole/dashboard/students/StudentDialog.svelte';
 import MarksTab from '#client/class/whole/dashboard/MarksTab.svelte';

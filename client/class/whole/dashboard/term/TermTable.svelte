@@ -22,7 +22,7 @@
   import { storedEdits } from '#client/class/meetings/unsaved-agenda.ts';
   import MoreMenu from '#client/class/base/parts/MoreMenu.svelte';
   import { watchGradebook } from '#client/class/marks/watch-gradebook.svelte.ts';
-  import AssignmentDialog from '#client/class/marks/results/AssignmentDialog.svelte';
+  import AssignmentDialog from '#client/class/homework/assign/AssignmentDialog.svelte';
   import HomeworkCell from '#client/class/homework/HomeworkCell.svelte';
   import AttemptsDownload from '#client/class/marks/exports/AttemptsDownload.svelte';
   import MeetingResult from '#client/class/marks/results/MeetingResult.svelte';

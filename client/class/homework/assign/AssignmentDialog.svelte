@@ -12,10 +12,10 @@
   import { deadlineWords } from '#client/ui/words/dates.ts';
   import { homeworkTitle, homeworkWords } from '#client/ui/words/homework.ts';
   import DeadlineField from '../../base/parts/DeadlineField.svelte';
-  import { isAssignmentOpen } from '#shared/class/homework/deadlines.ts';
-  import LaptopNote from '../../homework/assign/LaptopNote.svelte';
-  import MeetingSelect from '../../homework/assign/MeetingSelect.svelte';
-  import SectionDeadlines from '../../homework/assign/SectionDeadlines.svelte';
+  import { isOpenForAnySection } from '#shared/class/homework/deadlines.ts';
+  import LaptopNote from './LaptopNote.svelte';
+  import MeetingSelect from './MeetingSelect.svelte';
+  import SectionDeadlines from './SectionDeadlines.svelte';
   import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import CopyLink from '../../base/parts/CopyLink.svelte';
 
@@ -41,7 +41,7 @@
   const { sections = [] } = $derived(view);
   const link = $derived(`${joinLink(inviteAddress(view.lan), view.code)}/assignment/${number}`);
   const isOver = $derived(until !== null && [{ until }, ...deadlines].every((one) => one.until <= clock.now));
-  const taking = $derived(isAssignmentOpen(assignment, clock.now));
+  const taking = $derived(isOpenForAnySection(assignment, clock.now));
   const summary = $derived([
     m.term_homework({ number }),
     taking ? m.assign_open() : m.assign_closed(),
