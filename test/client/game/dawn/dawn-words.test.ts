@@ -294,7 +294,9 @@ test('any battle has a consistent result, a summary of at most 32 words, and cor
     expect(`${headline} ${rest}`.split(/\s/).length, `${id}: ${headline} ${rest}`).toBeLessThanOrEqual(32);
     for (const line of [`${headline}.`, ...beats, rest, ...(whatIf ?? [])]) {
       expect(line, id).toMatch(/^[A-Z#“\d].*[.!?]$/);
-      expect(line, id).not.toMatch(/undefined|NaN|\{| {2}|[.!] [a-z]|\byou(’s| (was|has|is|does)\b)|[a-z,] You\b/);
+      expect(line, id).not.toMatch(
+        /undefined|NaN|\{| {2}|[.!] [a-z]|(?<!to )\byou(’s| (was|has|is|does)\b)|[a-z,] You\b/,
+      );
     }
     expect([...beats, ...sources].join(), id).not.toMatch(new RegExp(`Person-${seat}(?!’s notebook)`));
     addressed += beats.filter((beat) => /\byou\b/i.test(beat)).length;

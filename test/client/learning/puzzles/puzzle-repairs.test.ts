@@ -82,7 +82,9 @@ describe('the no-promise puzzle, in which the student invents the promise', () =
         await press(name);
       }
       expect(text()).toContain('You’ve invented the promise');
-      expect(card('P2')).toMatch(new RegExp(`general ${general}\\s*reports nothing`));
+      // With the promise, another general may stop the attack even earlier.
+      const [, refuser] = /General (\d) refuses #1/.exec(text());
+      expect(card('P2')).toMatch(new RegExp(`general ${refuser}\\s*reports nothing`));
       expect(Object.values(progress.kept.concepts)).toEqual([{ asked: 1, recent: [true] }]);
     },
   );
