@@ -159,7 +159,10 @@ function viewBefore({ index }: IndexedGame, { seat, seq }: MoveRef): PlayerView 
 function withLink(table: Table, witness: Witness | null, carry: CarriedReport | null): Table {
   const broken = witness?.steps.find(({ type }) => type === 'link');
   if (broken !== undefined) return withOutline(table, broken);
-  return carry ? withOutline(table, { rounds: [carry.from.n, carry.into], generals: [carry.general.seat] }) : table;
+  if (carry === null) return table;
+  const focus = { rounds: [carry.from.n, carry.into], generals: [carry.general.seat] };
+  // Two officers may have used one number, for different times.
+  return table.flatMap((row) => (row.value === carry.from.value ? withOutline([row], focus) : row));
 }
 
 function overtakenIn(table: Table, agreed: Pair): Pair | null {
