@@ -187,6 +187,7 @@ const REQUESTS: Table<Requests> = {
   sheets: MANAGE_ACCESS,
   marks: READ,
   standings: READ,
+  trend: READ,
   studentWork: ({ record }) => ({ ...READ, students: [record] }),
   results: READ,
   breaches: READ,
@@ -237,7 +238,7 @@ export function checkAccess<Name extends RequestName>(
   return (typeof need === 'string' ? null : checkRequirement(need, sender)) ?? checkScope(payload, sender);
 }
 
-/** Standings are worked out week by week up to a request's `scope`, so no handler is given one that the class doesn't have. */
+/** No handler is given a `scope` that the class doesn't have. */
 function checkScope(payload: Requests[RequestName], sender: RequestSender | null): Refused | null {
   if (sender === null || !('scope' in payload)) return null;
   const { scope } = payload;

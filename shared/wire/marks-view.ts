@@ -14,6 +14,7 @@ import { ownQuestionsIn } from '../class/marks/keys/answer-keys.ts';
 import { isAboutOwnGame, type Concept, type Misconception, type Topic } from '../learning/questions/concepts.ts';
 import { generateQuestion, type QuestionSources } from '../learning/questions/question.ts';
 import type { ClassNeed } from '../class/marks/standings/class-needs.ts';
+import type { WeekCounts } from '../class/marks/standings/week-standings.ts';
 import { conceptsNeedingWork, type Standings } from '../class/evidence/standing.ts';
 import { isGradedByTicket } from '../class/meetings/sittings.ts';
 
@@ -35,9 +36,24 @@ export interface MarksView extends SchemeField {
 
 /** Where one student stands, with the attempts behind that. */
 export interface StudentWorkView {
+  /** The number of the week's meeting. */
+  readonly week: number;
   readonly standings: Standings;
-  /** In the order of time. An earlier week has only the attempts that still count. */
+  /** In the order of time: all of that week's, and the earlier work in which a concept was last missed, unless that is cleared. */
   readonly work: readonly { readonly scope: Scope; readonly evidence: readonly EvidenceView[] }[];
+  /** For each week so far and each concept, whether each attempt was right. */
+  readonly history: readonly {
+    readonly meeting: number;
+    readonly outcomes: Readonly<Record<Concept, readonly boolean[]>>;
+  }[];
+}
+
+/** How a class's understanding has changed. */
+export interface TrendView {
+  /** The weeks in which anybody has work. The last shows where the class stands now. */
+  readonly weeks: readonly WeekCounts[];
+  /** What to revisit now, worst first. */
+  readonly needs: readonly ClassNeed[];
 }
 
 export interface EvidenceView {

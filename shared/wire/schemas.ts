@@ -364,9 +364,15 @@ export function requestSchemas(protocols: BaseProtocols) {
     /** What each student did in games that were played in this class. */
     deeds: v.strictObject({ sessions }),
     marks: v.strictObject({ scope }),
-    /** Where each student stands on each concept, after this meeting and its homework. */
-    standings: v.strictObject({ scope, section: v.exactOptional(rawName), forPractice: v.exactOptional(v.boolean()) }),
-    /** The same for one student, with the attempts behind it. Without a scope, it is as of the latest meeting. */
+    /** Where each student stands on each concept, after this meeting and its homework. Without a scope, where they stand now. */
+    standings: v.strictObject({
+      scope: v.exactOptional(scope),
+      section: v.exactOptional(rawName),
+      forPractice: v.exactOptional(v.boolean()),
+    }),
+    /** How many students had each standing, week by week. */
+    trend: v.strictObject({ section: v.exactOptional(rawName) }),
+    /** Where one student stands, with the attempts behind it. */
     studentWork: v.strictObject({ record, scope: v.exactOptional(scope) }),
     /** The attempts behind one student's marks. Students may ask only for their own. */
     evidence: v.strictObject({ scope, who: v.union([student, person, record]) }),

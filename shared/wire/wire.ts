@@ -32,7 +32,7 @@ import type {
   WorksheetResult,
 } from './class-view.ts';
 import type { FollowerCounts, FollowersFrame, DebriefCursor, DebriefFrame } from './debrief.ts';
-import type { MarksView, StudentMarksView, StudentWorkView } from './marks-view.ts';
+import type { MarksView, StudentMarksView, StudentWorkView, TrendView } from './marks-view.ts';
 import type { RoomCard, RoomView } from './room-view.ts';
 import type { RequestName, Requests } from './schemas.ts';
 import type { PatchFrame } from './view-patches.ts';
@@ -203,7 +203,9 @@ interface Data {
   /** By session, as above; null for a game that cannot be read. */
   readonly deeds: { readonly games: Readonly<Record<string, readonly StudentActivity[] | null>> };
   readonly marks: MarksView;
-  readonly standings: { readonly standings: Readonly<Record<RecordId, Standings>> };
+  /** `week`: the number of the meeting after which they hold. */
+  readonly standings: { readonly week: number; readonly standings: Readonly<Record<RecordId, Standings>> };
+  readonly trend: TrendView;
   readonly studentWork: StudentWorkView;
   readonly evidence: StudentMarksView;
   /** Null if an earlier attempt earned the marks. */

@@ -35,6 +35,7 @@ const REPEATABLE: ReadonlySet<string> = new Set<RequestName | 'sheets'>([
   'puzzleAttempts',
   'marks',
   'standings',
+  'trend',
   'studentWork',
   'evidence',
   'attemptEvidence',

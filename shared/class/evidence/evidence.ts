@@ -103,10 +103,10 @@ export interface Work {
 
 export const NO_WORK: Work = { evidence: [], activities: {} };
 
-/** By concept, a student's attempts in order, with a letter for each. `shared/class/evidence/standing.ts` writes and reads them. */
+/** By concept, a student's attempts in order, with a word for each. `first-attempts.ts` writes and reads them. */
 export type Trails = Readonly<Record<Concept, string>>;
 
-/** What stays in a class's state of work that is on a shelf. It tells which needs a student brings to later meetings. */
+/** What stays in a class's state of work that is on a shelf. It is enough to tell where a student stands. */
 export interface ShelvedTrails {
   readonly trails: Trails;
   /** The answers to an instructor's questions stay whole, because their keys can still be corrected. */

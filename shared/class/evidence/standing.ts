@@ -1,33 +1,22 @@
-/** The one rule for where a student stands on a concept. docs/instructors/battles.md states it for instructors. */
+/** The one rule for where a student stands on a concept. docs/instructors/standings.md states it for instructors. */
 import type { Outlined, Side } from '../../engine/game/outline.ts';
-import { sidesOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
-import { grouped } from '../base/collections.ts';
-import { isUnanswered, optionOf, type Evidence, type Trails } from './evidence.ts';
-import { attemptOutcomeOf } from './work-marks.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
+import { sidesOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
+import type { Scope } from '../base/activities.ts';
+import { grouped } from '../base/collections.ts';
+import type { Evidence } from './evidence.ts';
+import { attemptsIn, type AttemptsByConcept, type FirstAttempt } from './first-attempts.ts';
 
 export type Standing = 'not-met' | 'too-little' | 'understood' | 'needs-work';
 
-/** A student's work in one meeting or homework. */
-export interface Stage {
-  readonly evidence: readonly Evidence[];
-  /** Stands in for evidence that is on a shelf. It shows every need, but can't show that a concept is understood. */
-  readonly trails?: Trails | undefined;
-  /** The concepts that they mastered in it, if it is homework that goes on until then. */
-  readonly mastered?: readonly Concept[];
-}
-
-/** By concept: the attempts of earlier weeks whose misses no later work has cleared, and the meeting in which those began. */
-export type Carried = Readonly<Partial<Record<Concept, { readonly trail: string; readonly since: number }>>>;
-
 export interface ConceptStanding {
   readonly standing: Standing;
-  /** The first attempts at which something could go wrong. A hint that the student asked for makes one a miss. */
+  /** All first attempts so far at which something could go wrong. A hint that the student asked for makes one a miss. */
   readonly right: number;
   readonly missed: number;
-  /** The misses that later work hasn't wiped out. */
+  /** The misses that later work hasn't made up for. */
   readonly uncleared: number;
-  /** The earlier meeting from which the attempts are counted. */
+  /** The meeting of the first attempt, if that was in an earlier week. */
   readonly since?: number;
   /** All of the attempts are from earlier weeks. */
   readonly untried?: true;
@@ -35,139 +24,152 @@ export interface ConceptStanding {
   readonly mastered?: true;
   /** One of this week's uncleared misses broke agreement. */
   readonly harmful?: true;
-  /** The latest that a miss suggested. */
+  /** The commonest behind the uncleared wrong answers, and the rule that the uncleared moves broke most often. */
   readonly misconception?: Misconception;
+  readonly rule?: RuleId;
+  /** The meeting or homework with the latest uncleared miss. */
+  readonly missedIn?: Scope;
 }
 
-/** Leaves out the concepts that the student neither met that week nor still needs work on. */
+/** Leaves out the concepts that the student hasn't met. */
 export type Standings = Readonly<Partial<Record<Concept, ConceptStanding>>>;
+
+/** A student's work in one meeting or homework. */
+export interface Stage {
+  /** The number of the week's meeting. */
+  readonly week: number;
+  readonly scope: Scope;
+  readonly attempts: AttemptsByConcept;
+  /** The concepts that they mastered in it, if it is homework that goes on until then. */
+  readonly mastered?: readonly Concept[];
+}
+
+interface Miss extends FirstAttempt {
+  readonly stage: Pick<Stage, 'week' | 'scope'>;
+}
+
+/** What the rule remembers of a student's attempts at one concept. */
+interface Tally {
+  readonly right: number;
+  readonly missed: number;
+  readonly uncleared: readonly Miss[];
+  /** The right attempts since the latest miss, for as long as any is uncleared. */
+  readonly run: readonly FirstAttempt[];
+  /** The sides that they have got right, and up to two different options. A move's is empty. */
+  readonly sides: readonly Side[];
+  readonly options: readonly string[];
+  readonly isUnderstood: boolean;
+  readonly isMastered: boolean;
+  readonly firstWeek: number;
+  readonly lastWeek: number;
+}
+
+export type Tallies = Readonly<Record<Concept, Tally>>;
 
 /** Fewer attempts that point the same way could be a slip, or luck. */
 const ENOUGH = 2;
-/** This many right answers in a row wipe out earlier misses, as mastering the concept in homework does. */
+/** The right attempts in a row that it takes once a student needs work. Two would clear one guesser in ten. */
 const RUN = 3;
 
-/** The letters of a trail. An exit ticket's are capitals. */
-const LETTER = { missed: 'x', rightMove: 'm', rightAnswer: 'a', mastered: 'M' };
-const TICKET_LETTERS = /[XA]/g;
+const UNTRIED: Omit<Tally, 'firstWeek' | 'lastWeek'> = {
+  right: 0,
+  missed: 0,
+  uncleared: [],
+  run: [],
+  sides: [],
+  options: [],
+  isUnderstood: false,
+  isMastered: false,
+};
 
-/** `stages` are one week's, in the order of time. */
-export function standingsOf(protocols: Outlined, stages: readonly Stage[], carried: Carried = {}): Standings {
-  const evidence = stages.flatMap((stage) => stage.evidence).filter((one) => !isUnanswered(one));
-  const byConcept = grouped(evidence, ({ concept }) => (concept === null ? [] : [concept]));
-  const trails = weekTrails(stages);
-  const standings: Record<Concept, ConceptStanding> = {};
-  for (const concept of new Set([...byConcept.keys(), ...Object.keys({ ...trails, ...carried })])) {
-    const attempts = byConcept.get(concept) ?? [];
-    const earlier = carried[concept];
-    const { isMastered, ...counts } = tallyOf((earlier?.trail ?? '') + (trails[concept] ?? ''));
-    const standing = isMastered ? 'understood' : standingOf(counts, isVaried(protocols, concept, attempts));
-    const isUntried = attempts.length === 0 && trails[concept] === undefined;
-    if (isUntried && standing !== 'needs-work') continue;
-    const missed = attempts.filter(isMissed);
-    const { misconception } = missed.findLast((one) => one.misconception) ?? {};
-    const isHarmful = counts.uncleared > 0 && missed.slice(-counts.uncleared).some(({ harmful }) => harmful);
-    standings[concept] = {
-      standing,
-      ...counts,
-      ...(earlier && { since: earlier.since }),
-      ...(isUntried && { untried: true }),
-      ...(isMastered && { mastered: true }),
-      ...(isHarmful && { harmful: true }),
-      ...(misconception && { misconception }),
-    };
+/** Adds the next stage, in the order of time. */
+export function withStage(protocols: Outlined, before: Tallies, stage: Stage): Tallies {
+  const { week, scope, attempts, mastered = [] } = stage;
+  const tallies = { ...before };
+  for (const concept of new Set([...attempts.keys(), ...mastered])) {
+    const needed = sidesOf(protocols, concept)?.needed[concept] ?? [];
+    let tally: Tally = { ...UNTRIED, firstWeek: week, ...before[concept], lastWeek: week };
+    for (const attempt of attempts.get(concept) ?? []) {
+      const isRight = attempt.outcome === 'right' || attempt.outcome === 'routine';
+      tally = isRight ? withRight(tally, attempt, needed) : withMiss(tally, { ...attempt, stage: { week, scope } });
+    }
+    tallies[concept] = mastered.includes(concept) ? withMastery(tally) : tally;
   }
-  return standings;
+  return tallies;
 }
 
-type Counts = Pick<ConceptStanding, 'right' | 'missed' | 'uncleared'>;
-
-function standingOf(counts: Counts, hasVaried: boolean): Standing {
-  const { right, uncleared } = counts;
-  if (uncleared >= ENOUGH && uncleared > (right + uncleared) / 3) return 'needs-work';
-  return isMostlyRight(counts) && hasVaried ? 'understood' : 'too-little';
+function withMiss(tally: Tally, miss: Miss): Tally {
+  const uncleared = [...tally.uncleared, miss];
+  const isUnderstood = tally.isUnderstood && uncleared.length < ENOUGH;
+  return { ...tally, missed: tally.missed + 1, uncleared, run: [], isUnderstood, isMastered: false };
 }
 
-const isMostlyRight = ({ right, uncleared }: Counts): boolean => right - uncleared >= ENOUGH;
-
-/** Whether pressing the same button every time couldn't have earned the right attempts. A routine move shows its side too. */
-function isVaried(protocols: Outlined, concept: Concept, attempts: readonly Evidence[]): boolean {
-  const right = attempts.filter((one) => !isMissed(one));
-  const [first = null, ...others] = right.map(optionOf);
-  if (first !== null && others.length > 0 && others.every((option) => option === first)) return false;
-  const shown = new Set(right.map((one) => sideOf(protocols, one)));
-  return (sidesOf(protocols, concept)?.needed[concept] ?? []).every((side) => shown.has(side));
+/** A routine move isn't counted, but it does show its side. */
+function withRight(tally: Tally, attempt: FirstAttempt, needed: readonly Side[]): Tally {
+  const counts = attempt.outcome === 'right';
+  const right = tally.right + Number(counts);
+  const run = counts && tally.uncleared.length > 0 ? [...tally.run, attempt] : tally.run;
+  const isLongEnough = tally.uncleared.length < ENOUGH || run.length >= RUN;
+  const uncleared = isLongEnough ? tally.uncleared.filter((miss) => !clears(run, miss)) : tally.uncleared;
+  const sides = attempt.side === null ? tally.sides : including(tally.sides, attempt.side);
+  const options = tally.options.length < 2 ? including(tally.options, attempt.detail) : tally.options;
+  // Otherwise, always pressing the same button could have earned the right attempts.
+  const isVaried = needed.every((side) => sides.includes(side)) && (options.length > 1 || options[0] === '');
+  const isUnderstood = tally.isUnderstood || (right >= ENOUGH && uncleared.length === 0 && isVaried);
+  return { ...tally, right, run, uncleared, sides, options, isUnderstood };
 }
 
-export function sideOf(protocols: Outlined, { concept, source }: Evidence): Side | null {
-  const sides = concept === null ? undefined : sidesOf(protocols, concept);
-  if (concept === null || sides === undefined) return null;
-  if (source.kind === 'move') return sides.ofMove(concept, source.command, source.held?.letters ?? []);
-  return source.option === null ? null : sides.ofOption(concept, source.option);
+/** A move doesn't make up for a wrong answer, because games seldom pose the hard cases that questions do. */
+function clears(run: readonly FirstAttempt[], miss: Miss): boolean {
+  const alike = run.filter(({ side, isAnswer }) => side === (miss.side ?? side) && (isAnswer || !miss.isAnswer));
+  return alike.length >= ENOUGH;
 }
 
-/** What a student brings to the next week, after the `stages` of this `meeting`'s. */
-export function carriedAfter(stages: readonly Stage[], carried: Carried, meeting: number): Carried {
-  const trails = weekTrails(stages);
-  const open = Object.keys({ ...carried, ...trails }).flatMap((concept) => {
-    const { trail: earlier = '', since = meeting } = carried[concept] ?? {};
-    const trail = earlier + (trails[concept] ?? '');
-    const counts = tallyOf(trail);
-    const isSettled = counts.uncleared === 0 || standingOf(counts, true) === 'understood';
-    return isSettled ? [] : [[concept, { trail, since }] as const];
-  });
-  return Object.fromEntries(open);
+const withMastery = (tally: Tally): Tally => ({ ...tally, uncleared: [], isUnderstood: true, isMastered: true });
+
+const including = <Item>(items: readonly Item[], item: Item): readonly Item[] =>
+  items.includes(item) ? items : [...items, item];
+
+export function standingOf({ uncleared, isUnderstood }: Tally): Exclude<Standing, 'not-met'> {
+  if (uncleared.length >= ENOUGH) return 'needs-work';
+  return isUnderstood ? 'understood' : 'too-little';
 }
 
-export const isMissed = (one: Evidence): boolean => ['wrong', 'helped'].includes(attemptOutcomeOf(one));
-
-/** Adds the attempts at which something could go wrong to the trails. */
-export function trailsOf(evidence: readonly Evidence[], earlier: Trails = {}): Trails {
-  const trails = { ...earlier };
-  for (const one of evidence) {
-    if (one.concept === null || one.routine || isUnanswered(one)) continue;
-    const right = one.source.kind === 'move' ? LETTER.rightMove : LETTER.rightAnswer;
-    const letter = isMissed(one) ? LETTER.missed : right;
-    trails[one.concept] = (trails[one.concept] ?? '') + (one.ticket ? letter.toUpperCase() : letter);
-  }
-  return trails;
+/** `tallies` has the stages up to the end of `week`. */
+export function standingsOf(tallies: Tallies, week: number): Standings {
+  return Object.fromEntries(Object.entries(tallies).map(([concept, tally]) => [concept, summaryOf(tally, week)]));
 }
 
-export function withoutTicket({ evidence, trails = {} }: Stage): Stage {
-  const rest = Object.entries(trails).map(
-    ([concept, trail]) => [concept, trail.replaceAll(TICKET_LETTERS, '')] as const,
-  );
+function summaryOf(tally: Tally, week: number): ConceptStanding {
+  const { right, missed, uncleared, firstWeek, lastWeek, isMastered } = tally;
+  const isHarmful = uncleared.some(({ outcome, stage }) => outcome === 'harmful' && stage.week === week);
+  const misconception = commonest(uncleared.flatMap(({ isAnswer, detail }) => (isAnswer && detail) || []));
+  const rule = commonest(uncleared.flatMap(({ isAnswer, detail }) => (!isAnswer && detail) || []));
+  const missedIn = uncleared.at(-1)?.stage.scope;
   return {
-    evidence: evidence.filter(({ ticket }) => !ticket),
-    trails: Object.fromEntries(rest.filter(([, trail]) => trail !== '')),
+    standing: standingOf(tally),
+    right,
+    missed,
+    uncleared: uncleared.length,
+    ...(firstWeek < week && { since: firstWeek }),
+    ...(lastWeek < week && { untried: true }),
+    ...(isMastered && { mastered: true }),
+    ...(isHarmful && { harmful: true }),
+    ...(misconception && { misconception }),
+    ...(rule && { rule }),
+    ...(missedIn && { missedIn }),
   };
 }
 
-function weekTrails(stages: readonly Stage[]): Trails {
-  const all: Record<Concept, string> = {};
-  for (const { evidence, trails, mastered = [] } of stages) {
-    for (const [concept, trail] of Object.entries(trailsOf(evidence, trails)))
-      all[concept] = (all[concept] ?? '') + trail;
-    for (const concept of mastered) all[concept] = (all[concept] ?? '') + LETTER.mastered;
-  }
-  return all;
+/** Of several that are equally common, the one that came last. */
+export function commonest<Item>(items: readonly Item[]): Item | undefined {
+  const groups = [...grouped(items.toReversed(), (item) => [item])];
+  return groups.sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
 }
 
-function tallyOf(trail: string): Counts & { readonly isMastered: boolean } {
-  const tally = { right: 0, missed: 0, uncleared: 0, isMastered: false };
-  let run = 0;
-  for (const letter of trail.replaceAll(TICKET_LETTERS, (capital) => capital.toLowerCase())) {
-    if (letter === LETTER.missed) {
-      tally.missed += 1;
-      tally.uncleared += 1;
-      tally.isMastered = false;
-      run = 0;
-    } else if (letter === LETTER.mastered) tally.isMastered = true;
-    else tally.right += 1;
-    if (letter === LETTER.rightAnswer) run += 1;
-    if (run >= RUN || tally.isMastered) tally.uncleared = 0;
-  }
-  return tally;
+/** The standings that one piece of work shows by itself. */
+export function standingsOfWork(protocols: Outlined, scope: Scope, evidence: readonly Evidence[]): Standings {
+  return standingsOf(withStage(protocols, {}, { week: 0, scope, attempts: attemptsIn(protocols, evidence) }), 0);
 }
 
 /** The concepts on which a student needs work, beginning with the one that has the most uncleared misses. */
@@ -176,6 +178,13 @@ export function conceptsNeedingWork(standings: Standings = {}): readonly Concept
   return Object.keys(standings)
     .filter((concept) => standings[concept]?.standing === 'needs-work')
     .sort((a, b) => uncleared(b) - uncleared(a) || (a < b ? -1 : 1));
+}
+
+/** Ranks students by the number of concepts on which they need work, and then by their uncleared misses on those. */
+export function needOf(standings: Standings = {}): number {
+  const concepts = conceptsNeedingWork(standings);
+  const misses = concepts.reduce((sum, concept) => sum + (standings[concept]?.uncleared ?? 0), 0);
+  return concepts.length + misses / (misses + 1);
 }
 
 /** Whether to propose practice: the student needs work on the concept, has shown nothing on it, or has a miss to make up for. */

@@ -9,7 +9,7 @@ import { playActivity } from '../meetings/participation/turnout.ts';
 import { isOnlyPlay, traitsOf, type StepTraits } from '../meetings/agenda/step-traits.ts';
 import { recordsIn, type Register } from '../people/records/records.ts';
 import { classNeeds, type ClassNeed } from './standings/class-needs.ts';
-import { currentWeek, pastOf, standingsOfStudent, type WeekInView } from './standings/meeting-standings.ts';
+import { currentWeek, pastOf, standingsOfStudent, type WeekInView } from './standings/week-standings.ts';
 import type { MarksState } from './types.ts';
 
 type SharedNeeds = readonly { readonly concept: Concept; readonly students: number }[];

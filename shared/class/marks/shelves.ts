@@ -22,7 +22,7 @@ import { withEntry, withoutEntry } from '../base/collections.ts';
 import type { Quizzes } from '../base/questions.ts';
 import { worksheetScore } from '../homework/worksheet-score.ts';
 import { lastMeeting, sittingOf } from '../meetings/sittings.ts';
-import { trailsOf } from '../evidence/standing.ts';
+import { attemptsIn, withAttempts } from '../evidence/first-attempts.ts';
 import { overdueOf } from '../homework/overdue-devices.ts';
 import type { MarksState } from './types.ts';
 
@@ -84,8 +84,8 @@ export function withoutArchived<State extends MarksState>(
   for (const [who, own] of work) {
     if (settled.work.get(who) !== own) continue;
     const earlier = trails.get(who);
-    if ('meeting' in scope) trails.set(who, { ...withTrailsOf(own, earlier), ...partTaken(own, earlier) });
-    else if (own.evidence.length > 0) trails.set(who, withTrailsOf(own, earlier));
+    if ('meeting' in scope) trails.set(who, { ...withTrailsOf(protocols, own, earlier), ...partTaken(own, earlier) });
+    else if (own.evidence.length > 0) trails.set(who, withTrailsOf(protocols, own, earlier));
     if ('meeting' in scope) work.delete(who);
     else
       work.set(who, {
@@ -103,10 +103,10 @@ export function withoutArchived<State extends MarksState>(
   };
 }
 
-function withTrailsOf({ evidence }: Work, earlier: ShelvedTrails | undefined): ShelvedTrails {
+function withTrailsOf(protocols: Outlined, { evidence }: Work, earlier: ShelvedTrails | undefined): ShelvedTrails {
   const own = [...(earlier?.own ?? []), ...evidence.filter((one) => isOwnAnswer(one) && one.concept !== null)];
   const others = evidence.filter((one) => !isOwnAnswer(one));
-  return { trails: trailsOf(others, earlier?.trails), ...(own.length > 0 && { own }) };
+  return { trails: withAttempts(earlier?.trails ?? {}, attemptsIn(protocols, others)), ...(own.length > 0 && { own }) };
 }
 
 function partTaken(work: Work, earlier: ShelvedTrails | undefined): Omit<ShelvedTrails, 'trails'> {

@@ -7,7 +7,8 @@ import { splitInstanceId } from '../../engine/judge/instances.ts';
 import { conceptOfRule, protocolOfTopic, sidesOf, type Concept } from '../../learning/questions/concepts.ts';
 import { answeredLetterId, isUnanswered, type Evidence } from '../evidence/evidence.ts';
 import type { MoveMarker } from '../evidence/teaching.ts';
-import { isMissed, sideOf, type Standings } from '../evidence/standing.ts';
+import type { Standings } from '../evidence/standing.ts';
+import { isMissed, sideOf } from '../evidence/first-attempts.ts';
 
 /** What a move or an answer shows. `side` is the one that it took. */
 export interface TakenSide {

@@ -86,6 +86,8 @@ export type Side = 'yes' | 'no';
 export interface Sides {
   /** By concept: the sides that a student must get right to have understood it. The one that games seldom test is last. */
   readonly needed: Readonly<Record<string, readonly Side[]>>;
+  /** By concept: the misconceptions and broken rules that take the right side, and get its details wrong. */
+  readonly faultsWithin: Readonly<Record<string, readonly string[]>>;
   /** The side that an option of a question takes, by its id. */
   readonly ofOption: (concept: string, option: string) => Side | null;
   /** The side that a move takes. `letters` are the grounds that the player had for it. */

@@ -157,6 +157,7 @@ const teaching: Trade = async (client, socket) => {
   await ask('teach', { id: newToken(), command: { type: 'go', from: 1, to: 2 } });
   await ask('puzzleAttempts', {});
   await ask('standings', { scope: { meeting: 1 } });
+  await ask('trend', {});
   await ask('studentWork', { record: 'r1' });
   await ask('beginSignIn', { to: 'http://127.0.0.1/' });
   await ask('finishSignIn', { flow: newToken(), response: '' });

@@ -1,9 +1,10 @@
 /** Handlers for the gradebook, the students' standings, and the evidence behind each mark. */
 import { attemptByToken } from '#shared/class/homework/attempts.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
-import { sealedScopes, standingsIn, standingsOfStudent } from '#shared/class/marks/standings/meeting-standings.ts';
-import { conceptsNeedingWork, standingsOf } from '#shared/class/evidence/standing.ts';
-import { loadWeek, studentWorkView } from '#shared/host/class/marks/standings.ts';
+import { countsIn, sealedScopes, standingsIn, standingsOfStudent } from '#shared/class/marks/standings/week-standings.ts';
+import { weeksIn } from '#shared/class/marks/standings/weeks.ts';
+import { conceptsNeedingWork, standingsOfWork } from '#shared/class/evidence/standing.ts';
+import { loadWeek, studentWorkView, tallyWeek } from '#shared/host/class/marks/standings.ts';
 import { NO_WORK, workIn } from '#shared/class/evidence/evidence.ts';
 import { homeworkColumnId, meetingColumnId } from '#shared/class/base/columns.ts';
 import type { Gradebook } from '#shared/class/marks/gradebook.ts';
@@ -20,7 +21,7 @@ import { refused } from '#shared/wire/refusal.ts';
 import { hashToken } from '#server/system/random-ids.ts';
 import type { Handlers } from '../../caller.ts';
 import { asInstructor, asStudent, withClassCode } from './base/preconditions.ts';
-import { lastMeeting, sittingOf, storedScopes } from '#shared/class/meetings/sittings.ts';
+import { sittingOf, storedScopes } from '#shared/class/meetings/sittings.ts';
 import { schemeOf, studentMarksIn } from '#shared/class/marks/scope-marks.ts';
 import { hasMarksIn } from '#shared/class/homework/counted-homework.ts';
 import { sheetViews } from '#shared/class/marks/progress-sheets-part.ts';
@@ -35,19 +36,17 @@ import { playersIn } from './meetings.ts';
 import { EVERY_COLUMN, type MarkChange } from '#shared/class/people/records/mark-history.ts';
 
 export const MARKS_HANDLERS = {
-  marks: asInstructor(async (classroom, { scope }, { sees }) => {
+  marks: asInstructor(async (classroom, { scope }, { sees, deps }) => {
     const { protocols } = classroom;
-    const visible = <Mark>(all: Readonly<Record<string, Mark>>) =>
-      Object.fromEntries(Object.entries(all).filter(([who]) => sees(who)));
     const stored = storedScopes(classroom.state, scope);
     const sessions = stored.flatMap((one) => sessionsIn(classroom.state, one));
-    const viewed = await loadWeek(classroom, scope);
-    const { state } = viewed;
+    const viewed = await tallyWeek(classroom, deps.clock, scope);
+    const state = await classroom.archive.recallAll(scope);
     const { personalData } = classroom;
     const workOf = countedWorkIn(protocols, state, scope);
     const legacy = hasLegacyGrades(state, scope);
-    const grades = legacy && 'meeting' in scope && { grades: visible(await classroom.term.legacyGrades()) };
-    const standings = visible(standingsIn(viewed, personalData.register));
+    const grades = legacy && 'meeting' in scope && { grades: onlySeen(await classroom.term.legacyGrades(), sees) };
+    const standings = onlySeen(standingsIn(viewed, personalData.register), sees);
     const students = recordsIn(personalData.register)
       .filter(({ id }) => sees(id))
       .map((record) => ({ record, ...workOf(record, personalData.sectionOf(record.id)) }));
@@ -80,18 +79,29 @@ export const MARKS_HANDLERS = {
     sheets: sheetViews(state, (who) => personalData.of(who)),
   })),
 
-  standings: asInstructor(async (classroom, { scope, section, forPractice }, { sees }) => {
-    const viewed = await loadWeek(classroom, scope);
+  standings: asInstructor(async (classroom, { scope, section, forPractice }, { sees, deps }) => {
+    const viewed = await tallyWeek(classroom, deps.clock, scope);
     const { register } = classroom.personalData;
     const sealed = forPractice ? sealedScopes(viewed.state, register, classroom.now()) : [];
-    const all = Object.entries(standingsIn({ ...viewed, sealed }, register, section));
-    return { ok: true, standings: Object.fromEntries(all.filter(([record]) => sees(record))) };
+    const all = standingsIn({ ...viewed, sealed }, register, { section, onlyTaught: forPractice });
+    return { ok: true, week: viewed.week, standings: onlySeen(all, sees) };
   }),
 
-  studentWork: asInstructor(async (classroom, { record: id, scope = { meeting: lastMeeting(classroom.state) } }) => {
+  trend: asInstructor(async (classroom, { section }, { sees, deps }) => {
+    const viewed = await tallyWeek(classroom, deps.clock);
+    const { register } = classroom.personalData;
+    const weeks = weeksIn(viewed.state).map(({ meeting: week }) =>
+      countsIn({ ...viewed, week }, register, { section }, sees),
+    );
+    const standings = onlySeen(standingsIn(viewed, register, { section }), sees);
+    return { ok: true, weeks, needs: classNeeds(classroom.protocols, standings) };
+  }),
+
+  studentWork: asInstructor(async (classroom, { record: id, scope }) => {
+    const viewed = await loadWeek(classroom, scope);
     const record = classroom.personalData.recordOf(id);
     if (record === null) return refused('unknown-student');
-    return { ok: true, ...(await studentWorkView(classroom, scope, record)) };
+    return { ok: true, ...(await studentWorkView(classroom, viewed, record)) };
   }),
 
   gradebook: asInstructor(async (classroom, _, { sees }) => {
@@ -135,7 +145,7 @@ export const MARKS_HANDLERS = {
     );
     const isShown = isOwn && record !== null && !isOverridden({ hasProof, record }, homeworkColumnId(assignment));
     const { protocols } = classroom;
-    const standings = standingsOf(protocols, [work]);
+    const standings = standingsOfWork(protocols, { assignment }, work.evidence);
     return { ok: true, work: isShown ? studentMarksView(protocols, state, { assignment }, person, standings) : null };
   }),
 
@@ -168,6 +178,10 @@ export const MARKS_HANDLERS = {
     return { ok: true, changes: [...own, ...keys].sort((a, b) => a.at - b.at) };
   }),
 } satisfies Partial<Handlers>;
+
+function onlySeen<Value>(all: Readonly<Record<string, Value>>, sees: (who: string) => boolean): Record<string, Value> {
+  return Object.fromEntries(Object.entries(all).filter(([who]) => sees(who)));
+}
 
 const NOBODY: StudentRecord = {
   id: '',
@@ -213,7 +227,7 @@ async function evidenceOf(
   const viewed = await loadWeek(classroom, asked);
   const counted = countedWorkIn(
     protocols,
-    viewed.state,
+    await classroom.archive.recallAll(asked),
     asked,
   )(record ?? NOBODY, personalData.sectionOf(record?.id ?? ''));
   const { state, scope } = counted;

@@ -1,21 +1,24 @@
 /** What a whole class should revisit, from where its students stand. */
 import type { Outlined } from '#shared/engine/game/outline.ts';
+import type { RuleId } from '#shared/engine/game/verdict.ts';
 import { allConcepts, protocolOfTopic, type Concept, type Misconception } from '#shared/learning/questions/concepts.ts';
-import { grouped } from '../../base/collections.ts';
 import type { RecordId } from '../../base/people.ts';
-import type { Standings } from '../../evidence/standing.ts';
+import { commonest, type Standings } from '../../evidence/standing.ts';
 
 export interface ClassNeed {
   readonly concept: Concept;
   /** How many students have met the concept, and how many of them need work. */
   readonly met: number;
   readonly needWork: number;
-  /** The students with an uncleared miss. They include those who need work. */
+  /** Those who need work, those who have a miss and too little evidence, and those whose miss broke agreement. */
   readonly missedBy: readonly RecordId[];
   /** One of those misses broke agreement. */
   readonly isHarmful: boolean;
-  /** The commonest among those students. */
+  /** The commonest among those who need work, or else among all of those, and how many of them hold it. */
   readonly misconception: Misconception | null;
+  readonly believers: number;
+  /** The rule that most of them broke. */
+  readonly rule: RuleId | null;
 }
 
 /** More would be too many to revisit, or to practise at once. */
@@ -45,15 +48,19 @@ function conceptsInPlay(protocols: Outlined, everyone: readonly Standings[]): re
 
 function needOn(concept: Concept, students: readonly (readonly [RecordId, Standings])[]): ClassNeed {
   const met = students.flatMap(([record, { [concept]: own }]) => (own ? [{ record, ...own }] : []));
-  const missed = met.filter(({ uncleared }) => uncleared > 0);
-  const beliefs = [...grouped(missed, ({ misconception }) => (misconception ? [misconception] : []))];
-  const [commonest] = beliefs.toSorted(([, a], [, b]) => b.length - a.length);
+  const missed = met.filter(({ standing, uncleared, harmful }) => harmful ?? (uncleared > 0 && standing !== 'understood'));
+  const needWork = missed.filter(({ standing }) => standing === 'needs-work');
+  const telling = needWork.length > 0 ? needWork : missed;
+  const beliefs = telling.flatMap(({ misconception }) => misconception ?? []);
+  const misconception = commonest(beliefs) ?? null;
   return {
     concept,
     met: met.length,
-    needWork: missed.filter(({ standing }) => standing === 'needs-work').length,
+    needWork: needWork.length,
     missedBy: missed.map(({ record }) => record),
     isHarmful: missed.some(({ harmful }) => harmful),
-    misconception: commonest?.[0] ?? null,
+    misconception,
+    believers: beliefs.filter((one) => one === misconception).length,
+    rule: commonest(telling.flatMap(({ rule }) => rule ?? [])) ?? null,
   };
 }

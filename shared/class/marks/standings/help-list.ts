@@ -9,7 +9,8 @@ import {
   type Work,
   type StepActivity,
 } from '../../evidence/evidence.ts';
-import { conceptsNeedingWork, isMissed, type Standings } from '../../evidence/standing.ts';
+import { conceptsNeedingWork, type Standings } from '../../evidence/standing.ts';
+import { isMissed } from '../../evidence/first-attempts.ts';
 import { currentTraits } from '../../meetings/agenda/step-traits.ts';
 import type { MarksState } from '../types.ts';
 

@@ -1,13 +1,13 @@
 /** What the dashboard's help list needs to know about a student's finished work. */
 import { memo } from '#shared/class/base/collections.ts';
 import { struggleReportOf, type TicketStatus } from '#shared/class/marks/standings/help-list.ts';
-import { pastOf, standingsOfStudent, type WeekInView } from '#shared/class/marks/standings/meeting-standings.ts';
+import { pastOf, standingsOfStudent, type WeekInView } from '#shared/class/marks/standings/week-standings.ts';
 import { currentWorkOf } from '#shared/class/marks/whose-work/meeting-work.ts';
 import { attemptsSince, openMistakeIn } from '#shared/class/meetings/open-mistake.ts';
-import { isMissed } from '#shared/class/evidence/standing.ts';
+import { isMissed } from '#shared/class/evidence/first-attempts.ts';
 import { NO_WORK, workIn, type Work } from '#shared/class/evidence/evidence.ts';
 import type { Student } from '#shared/class/base/people.ts';
-import { currentTraits } from '#shared/class/meetings/agenda/step-traits.ts';
+import { weeksIn } from '#shared/class/marks/standings/weeks.ts';
 import { partIn, type StudentRecord } from '#shared/class/people/records/records.ts';
 import type { StudentOfClass } from '#shared/wire/class-view.ts';
 
@@ -34,9 +34,11 @@ export function helpFields(
   const everyone = workIn(state.portfolio, { meeting: state.sitting });
   const works = record?.pseudonyms.flatMap((who) => everyone.get(who) ?? []) ?? [];
   if (record === null || works.length === 0) return dealt ? { dealtWith } : {};
-  // Homework counts only from the wrap-up on.
-  const { isWrapUp } = currentTraits(state.agenda);
-  const inputs = [record, dealt, pastOf(week), isWrapUp, ticket.size, ticket.isDue, isListed, works.length, ...works];
+  const atHome = (weeksIn(state).find(({ meeting }) => meeting === week.week)?.homework ?? []).flatMap((assignment) =>
+    record.pseudonyms.flatMap((who) => workIn(state.portfolio, { assignment }).get(who) ?? []),
+  );
+  const all = [...works, ...atHome];
+  const inputs = [record, dealt, pastOf(week), ticket.size, ticket.isDue, isListed, all.length, ...all];
   return FIELDS([work ?? partIn(record, student) ?? record, ...inputs], () => {
     const standings = standingsOfStudent(week, record);
     const struggle = isListed && struggleReportOf(currentWorkOf(state, record) ?? NO_WORK, standings, ticket);

@@ -1,63 +1,81 @@
-/** Loads what it takes to say where students stand: the week's finished games, marked, and its work from the shelves. */
-import {
-  countedWeek,
-  standingsOfStudent,
-  tellingWork,
-  type WeekInView,
-} from '#shared/class/marks/standings/meeting-standings.ts';
-import { scopesOfWeek, weekOf } from '#shared/class/marks/standings/weeks.ts';
+/** Works out where a class's students stand without holding up other work, and loads the attempts behind one student's standings. */
 import type { Scope } from '#shared/class/base/activities.ts';
-import { sessionsIn } from '#shared/class/meetings/rooms/games.ts';
-import { storedScopes } from '#shared/class/meetings/sittings.ts';
-import type { StudentRecord } from '#shared/class/people/records/records.ts';
-import { evidenceViews, type StudentWorkView } from '#shared/wire/marks-view.ts';
-import type { MarksState } from '#shared/class/marks/types.ts';
 import type { ClassProtocols } from '#shared/class/base/protocol.ts';
-import type { GameMarker } from './game-marker.ts';
+import { scopeKey } from '#shared/class/evidence/evidence.ts';
+import type { Stage } from '#shared/class/evidence/standing.ts';
+import { piecesOfWork, stagesOf } from '#shared/class/marks/standings/student-stages.ts';
+import {
+  latestWeek,
+  standingsOfStudent,
+  talliesOf,
+  type WeekInView,
+} from '#shared/class/marks/standings/week-standings.ts';
+import { weekOf, weeksIn } from '#shared/class/marks/standings/weeks.ts';
+import type { MarksState } from '#shared/class/marks/types.ts';
+import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
+import { evidenceViews, type StudentWorkView } from '#shared/wire/marks-view.ts';
+import type { Clock } from '../../base/clock.ts';
+import { inSteps } from '../../base/time-slicing.ts';
 import type { Shelves } from '../base/log.ts';
+import type { PersonalData } from '../people/personal-data.ts';
+import type { GameMarker } from './game-marker.ts';
 
 interface Loading {
   readonly protocols: ClassProtocols;
   readonly state: MarksState;
   readonly marker: GameMarker;
   readonly archive: Shelves<MarksState>;
+  readonly personalData: PersonalData;
 }
 
-export async function loadWeek(classroom: Loading, scope: Scope): Promise<WeekInView> {
-  const { protocols, marker, archive } = classroom;
-  const week = weekOf(classroom.state, scope);
-  const scopes = scopesOfWeek(week);
-  const stored = scopes.flatMap((one) => storedScopes(classroom.state, one));
-  const sessions = new Set(stored.flatMap((one) => sessionsIn(classroom.state, one)));
-  await marker.catchUp(({ session }) => sessions.has(session));
-  return { protocols, week, state: await archive.recallAll(...scopes, scope) };
+/** The week of `scope`, or else the latest, once all finished games are marked. */
+export async function loadWeek(classroom: Loading, scope?: Scope): Promise<WeekInView> {
+  await classroom.marker.catchUp();
+  const { protocols, state } = classroom;
+  return scope ? { protocols, state, week: weekOf(state, scope) } : latestWeek(protocols, state);
 }
 
+/** The same, with every student's tallies at hand. A term's take too long to add up in one turn. */
+export async function tallyWeek(classroom: Loading, clock: Clock, scope?: Scope): Promise<WeekInView> {
+  const viewed = await loadWeek(classroom, scope);
+  const records = recordsIn(classroom.personalData.register);
+  for (const { meeting: week } of weeksIn(viewed.state).filter(({ meeting }) => meeting <= viewed.week))
+    await inSteps(records, clock, (record) => talliesOf({ ...viewed, week }, record));
+  return viewed;
+}
+
+/** Of the earlier weeks, it loads only the work with each concept's latest uncleared miss, because a shelf holds a whole class's. */
 export async function studentWorkView(
-  classroom: Loading,
-  scope: Scope,
+  { protocols, archive }: Loading,
+  viewed: WeekInView,
   record: StudentRecord,
 ): Promise<StudentWorkView> {
-  const { protocols, archive } = classroom;
-  const viewed = await loadWeek(classroom, scope);
   const standings = standingsOfStudent(viewed, record);
-  const { meeting: last } = viewed.week;
-  const since = (concept: string | null): number => standings[concept ?? '']?.since ?? last;
-  const work: StudentWorkView['work'][number][] = [];
-  for (let meeting = Math.min(last, ...Object.keys(standings).map(since)); meeting <= last; meeting += 1) {
-    const week = meeting === last ? countedWeek(viewed, record.pseudonyms) : weekOf(viewed.state, { meeting });
-    for (const one of scopesOfWeek(week)) {
-      const state = meeting === last ? viewed.state : await archive.recallAll(one);
-      const telling = tellingWork({ protocols, state }, one, record);
-      const evidence = storedScopes(state, one)
-        .flatMap((stored) =>
-          telling.flatMap(({ who, skipsTicket }) =>
-            evidenceViews(protocols, state, stored, who).filter(({ graded }) => !(skipsTicket && graded)),
-          ),
-        )
-        .filter(({ concept, outcome }) => since(concept) <= meeting && outcome !== 'unanswered');
-      if (evidence.length > 0) work.push({ scope: one, evidence });
+  const weeks = weeksIn(viewed.state).filter(({ meeting }) => meeting <= viewed.week);
+  const work = new Map<string, StudentWorkView['work'][number]>();
+  for (const week of weeks) {
+    for (const { scope, stored, who, skipsTicket } of piecesOfWork(viewed, week, record)) {
+      const key = scopeKey(scope);
+      const isWanted = (concept: string | null): boolean => {
+        const missedIn = standings[concept ?? '']?.missedIn;
+        return week.meeting === viewed.week || (missedIn !== undefined && scopeKey(missedIn) === key);
+      };
+      if (![null, ...Object.keys(standings)].some(isWanted)) continue;
+      const evidence = evidenceViews(protocols, await archive.recall(stored), stored, who).filter(
+        ({ concept, outcome, graded }) => isWanted(concept) && outcome !== 'unanswered' && !(skipsTicket && graded),
+      );
+      if (evidence.length > 0) work.set(key, { scope, evidence: [...(work.get(key)?.evidence ?? []), ...evidence] });
     }
   }
-  return { standings, work };
+  const history = weeks.map((week) => ({ meeting: week.meeting, outcomes: outcomesIn(stagesOf(viewed, week, record)) }));
+  return { week: viewed.week, standings, work: [...work.values()], history };
+}
+
+function outcomesIn(stages: readonly Stage[]): StudentWorkView['history'][number]['outcomes'] {
+  const outcomes: Record<string, boolean[]> = {};
+  for (const [concept, attempts] of stages.flatMap((stage) => [...stage.attempts])) {
+    const counted = attempts.filter(({ outcome }) => outcome !== 'routine');
+    (outcomes[concept] ??= []).push(...counted.map(({ outcome }) => outcome === 'right'));
+  }
+  return outcomes;
 }

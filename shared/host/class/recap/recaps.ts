@@ -3,7 +3,7 @@
  * or else when its recap is first opened.
  */
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
-import { standingsOf } from '#shared/class/evidence/standing.ts';
+import { standingsOfWork } from '#shared/class/evidence/standing.ts';
 import type { RecapState } from '#shared/class/recap/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';
@@ -146,7 +146,9 @@ export class Recaps {
     const protocol = protocolIn(deps.protocols, protocolOfSitting(state, sitting));
     if (!isPlayed(protocol)) return [];
     const everyone = [...workIn(state.portfolio, { meeting: sitting })];
-    const standings = everyone.map(([student, work]) => [student, standingsOf(deps.protocols, [work])] as const);
+    const standings = everyone.map(
+      ([student, { evidence }]) => [student, standingsOfWork(deps.protocols, { meeting: sitting }, evidence)] as const,
+    );
     const needed = classNeeds(deps.protocols, Object.fromEntries(standings)).map(({ concept }) => concept);
     const concepts = conceptsToShow(protocol, [...digests.values()], needed);
     const stopped = stoppedMovesIn(state, sitting);

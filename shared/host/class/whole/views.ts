@@ -51,7 +51,7 @@ import {
   revisitedConcepts,
   sealedScopes,
   standingsOfStudent,
-} from '#shared/class/marks/standings/meeting-standings.ts';
+} from '#shared/class/marks/standings/week-standings.ts';
 import { conceptsNeedingWork } from '#shared/class/evidence/standing.ts';
 import { pollView } from '#shared/class/meetings/polls/polls.ts';
 import { sheetsSummary } from '#shared/class/marks/progress-sheets-part.ts';

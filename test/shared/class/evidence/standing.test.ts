@@ -1,13 +1,8 @@
 /** Where a student stands on a concept, and what that makes of a class. */
 import { describe, expect, test } from 'vitest';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
-import {
-  carriedAfter,
-  conceptsNeedingWork,
-  needsPractice,
-  standingsOf,
-  trailsOf,
-} from '#shared/class/evidence/standing.ts';
+import { carriedAfter, conceptsNeedingWork, needsPractice, standingsOf } from '#shared/class/evidence/standing.ts';
+import { trailsOf } from '#shared/engine/replay/letter-trails.ts';
 import { ALL_PROTOCOLS as PROTOCOLS } from '#shared/protocols/registry.ts';
 
 /**

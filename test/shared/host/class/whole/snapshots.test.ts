@@ -5,7 +5,7 @@ import { worksheetsAt } from '#shared/class/homework/attempts.ts';
 import type { ClassEvent, ClassState } from '#shared/class/whole/types.ts';
 import { scopeKey, workIn } from '#shared/class/evidence/evidence.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
-import { standingsOfStudent } from '#shared/class/marks/standings/meeting-standings.ts';
+import { standingsOfStudent } from '#shared/class/marks/standings/week-standings.ts';
 import { weekOf } from '#shared/class/marks/standings/weeks.ts';
 import { marksInScope } from '#shared/class/marks/scope-marks.ts';
 import { sittingResultsOf } from '#shared/class/meetings/sitting-marks.ts';
