@@ -24,6 +24,12 @@ export interface DebriefTarget {
   readonly room: string | null;
 }
 
+interface StudentsTarget {
+  /** `needs-work`, `review`, a concept's id (who needs work on it), `meeting_2` (who missed it) or `homework_2` (who hasn't finished it). */
+  readonly filter?: string | null;
+  readonly student?: string | null;
+}
+
 export class DashboardAddress {
   readonly #code: string;
   /** True if the latest browser history entry was made by opening a room from the board. */
@@ -109,6 +115,22 @@ export class DashboardAddress {
   /** Goes to the Marks tab from any other. Null shows the whole gradebook. */
   set column(column: string | null) {
     void setTabQuery(this.#code, { tab: 'marks', ...(column !== null && { column }) }, false);
+  }
+
+  /** The record of the student who is open on the Students tab. */
+  get student(): string | null {
+    return queryParam('student');
+  }
+
+  /** Which students the Students tab lists. Null lists everyone. */
+  get filter(): string | null {
+    return queryParam('show');
+  }
+
+  /** Goes to the Students tab from any other. Within it, Back skips the filters and students that were tried. */
+  showStudents({ filter = null, student = null }: StudentsTarget = {}): void {
+    const query = { tab: 'students', ...(filter !== null && { show: filter }), ...(student !== null && { student }) };
+    void setTabQuery(this.#code, query, this.tab === 'students');
   }
 
   /** Shows the class's current step, closing any room or debrief that covers it. */

@@ -6,7 +6,7 @@ import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { Scope } from '../base/activities.ts';
 import type { Task } from '../homework/homework.ts';
 import type { MarkPair, UploadSettings } from '../evidence/mark-pair.ts';
-import { meetingColumnId, type ColumnId, type MarkKind } from '../base/columns.ts';
+import { MARK_KINDS, meetingColumnId, type ColumnId, type MarkKind } from '../base/columns.ts';
 import type { Adjustment, UploadedPoints } from '../people/records/adjustments.ts';
 import { type DeviceView, type RecordView } from '../people/records/records.ts';
 import type { SectionDeadline } from '../base/sections.ts';
@@ -232,4 +232,15 @@ export function weightedTotalOf(book: Gradebook, row: GradebookRow, kind: MarkKi
 export function averageOf(book: Gradebook, row: GradebookRow, kind: MarkKind): number | null {
   const { sum, weights } = weightedTotalOf(book, row, kind);
   return weights === 0 ? null : Math.round(sum / weights);
+}
+
+export type HomeworkStatus = 'done' | 'begun' | 'not-begun' | 'excused';
+
+/** How far a student has got with the homework in this column. Null if they weren't given it. A mark that was entered by hand ends it. */
+export function homeworkStatusOf(book: Gradebook, row: GradebookRow, index: number): HomeworkStatus | null {
+  const { state, computed, adjustment } = cellOf(book, row, index, 'participation');
+  if (computed === 100 || MARK_KINDS.some((kind) => adjustment[kind] !== undefined)) return 'done';
+  if (state === 'excused') return 'excused';
+  if (state === 'unassigned' || state === 'damaged') return null;
+  return computed === null ? 'not-begun' : 'begun';
 }

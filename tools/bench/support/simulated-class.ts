@@ -18,7 +18,7 @@ import { conceptOfRule, conceptsOf, type Concept } from '#shared/learning/questi
 import { Dice } from '#shared/engine/game/dice.ts';
 import { masterySet } from '#shared/class/homework/task-presets.ts';
 import type { Habit } from '#shared/simulation/habits.ts';
-import { SimulatedStudent, type StudentSocket } from '#shared/simulation/student.ts';
+import { SimulatedStudent, type StudentOptions, type StudentSocket } from '#shared/simulation/student.ts';
 import type { ClassView, DashboardView } from '#shared/wire/class-view.ts';
 import type { EvidenceView, MarksView } from '#shared/wire/marks-view.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
@@ -169,14 +169,14 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
   await view();
   const students = new Dice(seed).shuffled(all).map((habit, i) => {
     const name = `Student ${i + 1}`;
-    const options = {
+    const options: { habit: Habit } & StudentOptions = {
       code,
       name,
       habit: habit === 'leaves' ? 'correct' : habit,
       token: tokenOf(name),
       seed: `${seed} ${name}`,
       pace: () => PACE,
-    } as const;
+    };
     const socket = connect();
     const notes: MoveNotes = { tempted: new Set(), broken: new Set(), wrong: null };
     socket.onAnyOutgoing((_name: string, request: object) => {
@@ -187,6 +187,8 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
       notes,
       name,
       habit,
+      /** Its `habit` may be changed, as when the student learns. */
+      options,
       socket,
       student: new SimulatedStudent(noting(notes), socket as StudentSocket, options),
       idle: new Stretch(),

@@ -1,7 +1,12 @@
 /** Handlers for the gradebook, the students' standings, and the evidence behind each mark. */
 import { attemptByToken } from '#shared/class/homework/attempts.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
-import { countsIn, sealedScopes, standingsIn, standingsOfStudent } from '#shared/class/marks/standings/week-standings.ts';
+import {
+  countsIn,
+  sealedScopes,
+  standingsIn,
+  standingsOfStudent,
+} from '#shared/class/marks/standings/week-standings.ts';
 import { weeksIn } from '#shared/class/marks/standings/weeks.ts';
 import { conceptsNeedingWork, standingsOfWork } from '#shared/class/evidence/standing.ts';
 import { loadWeek, studentWorkView, tallyWeek } from '#shared/host/class/marks/standings.ts';

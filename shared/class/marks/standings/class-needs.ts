@@ -48,7 +48,9 @@ function conceptsInPlay(protocols: Outlined, everyone: readonly Standings[]): re
 
 function needOn(concept: Concept, students: readonly (readonly [RecordId, Standings])[]): ClassNeed {
   const met = students.flatMap(([record, { [concept]: own }]) => (own ? [{ record, ...own }] : []));
-  const missed = met.filter(({ standing, uncleared, harmful }) => harmful ?? (uncleared > 0 && standing !== 'understood'));
+  const missed = met.filter(
+    ({ standing, uncleared, harmful }) => harmful ?? (uncleared > 0 && standing !== 'understood'),
+  );
   const needWork = missed.filter(({ standing }) => standing === 'needs-work');
   const telling = needWork.length > 0 ? needWork : missed;
   const beliefs = telling.flatMap(({ misconception }) => misconception ?? []);
