@@ -34,6 +34,9 @@ export function ruleListWords(rules: readonly RuleId[]): string {
 
 export const conceptWords = (concept: string): string => messageFor(`concept_${concept}`) ?? concept;
 
+/** What a textbook files the concept under. */
+export const conceptTermWords = (concept: string): string => messageFor(`concept_term_${concept}`) ?? '';
+
 export const puzzleTitle = (id: string): string => messageFor(`puzzle_${id}_title`) ?? id;
 
 export function hintWords({ sentence, facts }: { readonly sentence: string; readonly facts: Params }): string {
