@@ -257,7 +257,7 @@
           </StudentsTab>
         {:else if tab === 'marks'}
           {#if rehearsalOf(view) === undefined}<WayBackIn {model} {view} {credential} onlyIfUrgent />{/if}
-          <MarksTab {model} {view} bind:openedId={address.column} />
+          <MarksTab {model} {view} {address} />
         {:else}
           <SettingsTab {model} {view} {credential} {oncredential} />
         {/if}

@@ -27,7 +27,7 @@
   interface Props {
     model: Pick<ClassModel, 'request' | 'view'>;
     book: Gradebook;
-    into: ColumnId | undefined;
+    into?: ColumnId | undefined;
     refresh: () => Promise<unknown>;
     onsaved: (column: ColumnId) => void;
     onclose: () => void;

@@ -1,19 +1,11 @@
 <script lang="ts">
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
+  import type { DashboardAddress } from '../../base/dashboard-address.ts';
   import Gradebook from '../../marks/gradebook/Gradebook.svelte';
   import StoredSheets from '../../marks/exports/StoredSheets.svelte';
-  import StudentDialog from './students/StudentDialog.svelte';
 
-  interface Props extends DashboardProps {
-    /** The id of the column that is shown instead of the term. */
-    openedId?: string | null;
-  }
-  let { model, view, openedId = $bindable(null) }: Props = $props();
+  let { model, view, address }: DashboardProps & { address: DashboardAddress } = $props();
 </script>
 
-<Gradebook {model} {view} bind:openedId>
-  {#snippet studentDialog(record, marks, onclose)}
-    <StudentDialog {model} {record} {onclose} children={marks} />
-  {/snippet}
-</Gradebook>
+<Gradebook {model} {view} {address} />
 {#if model.may('co-instructor')}<StoredSheets {model} {view} />{/if}
