@@ -279,7 +279,7 @@ const FAMILIES: readonly string[] = [
   ]),
   ...ALL_PROTOCOLS.map(({ outline }) => outline)
     .flatMap(({ syllabus }) => syllabus?.concepts ?? [])
-    .flatMap((concept) => [`concept_${concept}`, `concept_term_${concept}`]),
+    .flatMap((concept) => [`concept_${concept}`, `term_of_${concept}`]),
   ...ALL_PROTOCOLS.map(({ outline }) => outline)
     .flatMap(({ puzzles = [] }) => puzzles)
     .map((id) => `puzzle_${underscored(id)}_title`),

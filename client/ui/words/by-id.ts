@@ -35,7 +35,7 @@ export function ruleListWords(rules: readonly RuleId[]): string {
 export const conceptWords = (concept: string): string => messageFor(`concept_${concept}`) ?? concept;
 
 /** What a textbook files the concept under. */
-export const conceptTermWords = (concept: string): string => messageFor(`concept_term_${concept}`) ?? '';
+export const conceptTermWords = (concept: string): string => messageFor(`term_of_${concept}`) ?? '';
 
 export const puzzleTitle = (id: string): string => messageFor(`puzzle_${id}_title`) ?? id;
 

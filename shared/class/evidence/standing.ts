@@ -68,8 +68,8 @@ export type Tallies = Readonly<Record<Concept, Tally>>;
 
 /** Fewer attempts that point the same way could be a slip, or luck. */
 const ENOUGH = 2;
-/** The right attempts in a row that it takes once a student needs work. Two would clear one guesser in ten. */
-const RUN = 3;
+/** The right attempts in a row that clear any number of misses. Two would too often clear a student who is usually wrong. */
+const LONGEST_RUN = 3;
 
 const UNTRIED: Omit<Tally, 'firstWeek' | 'lastWeek'> = {
   right: 0,
@@ -109,8 +109,7 @@ function withRight(tally: Tally, attempt: FirstAttempt, needed: readonly Side[])
   const counts = attempt.outcome === 'right';
   const right = tally.right + Number(counts);
   const run = counts && tally.uncleared.length > 0 ? [...tally.run, attempt] : tally.run;
-  const isLongEnough = tally.uncleared.length < ENOUGH || run.length >= RUN;
-  const uncleared = isLongEnough ? tally.uncleared.filter((miss) => !clears(run, miss)) : tally.uncleared;
+  const uncleared = counts ? unclearedAfter(run, tally.uncleared) : tally.uncleared;
   const sides = attempt.side === null ? tally.sides : including(tally.sides, attempt.side);
   const options = tally.options.length < 2 ? including(tally.options, attempt.detail) : tally.options;
   // Otherwise, always pressing the same button could have earned the right attempts.
@@ -119,10 +118,14 @@ function withRight(tally: Tally, attempt: FirstAttempt, needed: readonly Side[])
   return { ...tally, right, run, uncleared, sides, options, isUnderstood };
 }
 
-/** A move doesn't make up for a wrong answer, because games seldom pose the hard cases that questions do. */
-function clears(run: readonly FirstAttempt[], miss: Miss): boolean {
-  const alike = run.filter(({ side, isAnswer }) => side === (miss.side ?? side) && (isAnswer || !miss.isAnswer));
-  return alike.length >= ENOUGH;
+/** A right move doesn't make up for a wrong answer, because games seldom pose the hard cases that questions do. */
+function unclearedAfter(run: readonly FirstAttempt[], misses: readonly Miss[]): readonly Miss[] {
+  if (run.length < Math.max(ENOUGH, Math.min(misses.length, LONGEST_RUN))) return misses;
+  return misses.filter((miss) => {
+    const alike = run.filter(({ side, isAnswer }) => side === (miss.side ?? side) && (isAnswer || !miss.isAnswer));
+    const isSlip = !miss.isAnswer && misses.every((other) => other === miss || other.side !== miss.side);
+    return alike.length < (isSlip ? 1 : ENOUGH);
+  });
 }
 
 const withMastery = (tally: Tally): Tally => ({ ...tally, uncleared: [], isUnderstood: true, isMastered: true });

@@ -23,8 +23,24 @@ function attempts(codes, concept = 'knowing') {
   }));
 }
 
+const times = (length, own) => Array.from({ length }, () => own);
 const stage = (codes, mastered = []) => ({ evidence: attempts(codes), mastered });
-const standingAfter = (...stages) => standingsOf(PROTOCOLS, stages).knowing?.standing ?? 'not-met';
+
+/** Each week is a list of stages. */
+function standingsAfter(...weeks) {
+  const stages = weeks.flatMap((own, i) =>
+    own.map(({ evidence, mastered }) => ({
+      week: i + 1,
+      scope: { meeting: i + 1 },
+      attempts: attemptsIn(PROTOCOLS, evidence),
+      mastered,
+    })),
+  );
+  const tallies = stages.reduce((before, one) => withStage(PROTOCOLS, before, one), {});
+  return standingsOf(tallies, weeks.length);
+}
+
+const standingAfter = (...stages) => standingsAfter(stages).knowing?.standing ?? 'not-met';
 
 test.each([
   ['nothing', '', 'not-met'],
@@ -35,20 +51,24 @@ test.each([
   ['one miss in three', 'rWR', 'too-little'],
   ['two right attempts', 'rR', 'understood'],
   ['one slip in seventeen', 'rrrrrrrrrrrrrrrrw', 'understood'],
-  ['two slips in six', 'rrrrwW', 'understood'],
-  ['two misses in five', 'rrrwW', 'needs-work'],
+  ['two slips that are far apart', 'rrwrrrW', 'understood'],
+  ['two misses after a long run of right answers', 'RRRRRRRRRRRRRRRRRRRRWW', 'needs-work'],
+  ['every other answer wrong', 'WRWR', 'needs-work'],
   ['two moves after a hint', 'hh', 'needs-work'],
-  ['two misses among routine moves', '......ww', 'needs-work'],
-  ['misses, and then three right answers in a row', 'wwWWRRR', 'understood'],
-  ['misses, and then three right moves', 'wwWWrrr', 'needs-work'],
-  ['a run of right answers that a wrong move breaks', 'WWRRwR', 'needs-work'],
+  ['two misses among routine moves', '......w..w..', 'needs-work'],
+  ['two misses, and then two right answers', 'WWRR', 'understood'],
+  ['three misses, and then two right answers', 'WWWRR', 'needs-work'],
+  ['many misses, and then three right answers in a row', 'wwWWWWWWWWRRR', 'understood'],
+  ['wrong answers, and then three right moves', 'wwWWrrr', 'needs-work'],
+  ['wrong moves, and then three right moves', 'wwwwrrr', 'understood'],
+  ['a run of right answers that a wrong move breaks', 'WWWRRwR', 'needs-work'],
 ])('a student with %s', (_, codes, expected) => {
   expect(standingAfter(stage(codes))).toBe(expected);
 });
 
 test('mastering a concept in homework wipes out earlier misses, but not later ones', () => {
   const mastered = [stage('wwWW'), stage('WRR', ['knowing'])];
-  expect(standingsOf(PROTOCOLS, mastered).knowing).toMatchObject({
+  expect(standingsAfter(mastered).knowing).toMatchObject({
     standing: 'understood',
     mastered: true,
     right: 2,
@@ -98,54 +118,96 @@ describe('pressing one button', () => {
     ['voting', 'a yes and a no', [option('verdict-yes'), option('verdict-no')], 'understood'],
   ])('on %s, the standing after %s, all right', (concept, _, given, expected) => {
     const evidence = given.map((one) => ({ concept, right: true, helped: false, ...one }));
-    expect(standingsOf(PROTOCOLS, [{ evidence }])[concept].standing).toBe(expected);
+    expect(standingsAfter([{ evidence }])[concept].standing).toBe(expected);
   });
+
+  const accepts = (right, rule = right ? null : 'G3') => {
+    const { source } = reply('accepted');
+    return { concept: 'accepting', right, helped: false, source: { ...source, rule } };
+  };
+  const refuses = { concept: 'accepting', right: true, helped: false, ...reply('reject') };
+  const accepting = (...evidence) => standingsAfter([{ evidence: evidence.flat() }]).accepting;
+
+  test('a student who accepts everything is cleared only by right refusals', () => {
+    const sofar = [...times(8, accepts(false)), ...times(5, accepts(true))];
+    expect(accepting(sofar)).toMatchObject({ standing: 'needs-work', right: 5, missed: 8, rule: 'G3' });
+    expect(accepting(sofar, refuses).standing).toBe('needs-work');
+    expect(accepting(sofar, refuses, refuses).standing).toBe('understood');
+  });
+
+  test('a student who rightly accepts, but keeps a wrong notebook, is cleared only by right acceptances', () => {
+    const sofar = [...times(3, accepts(false, 'G9')), ...times(5, refuses)];
+    expect(accepting(sofar).standing).toBe('needs-work');
+    expect(accepting(sofar, accepts(true), accepts(true)).standing).toBe('understood');
+  });
+
+  test.each(['promising', 'accepting'])(
+    'a wrong answer on %s that takes the other side belongs to the key’s',
+    (concept) => {
+      const sides = Array.from({ length: 60 }, (_, i) => versionedSeed(PROTOCOLS[0], `side ${i}`, 3)).flatMap(
+        (seed) => {
+          const question = generateQuestion(PROTOCOLS, concept, seed);
+          const right = SIDES.ofOption(concept, question.key);
+          return question.options
+            .filter(({ id }) => ![null, right].includes(SIDES.ofOption(concept, id)))
+            .map(
+              ({ id }) =>
+                attemptsIn(PROTOCOLS, [answerEvidence(question, concept, seed, id)]).get(concept)[0].side === right,
+            );
+        },
+      );
+      expect(new Set(sides)).toEqual(new Set([true]));
+    },
+  );
 });
 
 describe('in a later week', () => {
-  function inLastOf(...weeks) {
-    const carried = weeks.slice(0, -1).reduce((open, stages, i) => carriedAfter(stages, open, i + 1), {});
-    return standingsOf(PROTOCOLS, weeks.at(-1), carried).knowing;
-  }
+  const inLastOf = (...weeks) => standingsAfter(...weeks.map((codes) => [stage(codes)])).knowing;
 
   test.each([
     ['a need that wasn’t tried again stays', ['WW', '', ''], { standing: 'needs-work', since: 1, untried: true }],
-    ['a need stays after one more miss', ['WW', 'W'], { standing: 'needs-work', missed: 3, since: 1 }],
-    ['a need stays after one right answer', ['WW', 'R'], { standing: 'needs-work', right: 1 }],
-    ['one miss in each of two weeks is a need', ['RR', 'W', 'W'], { standing: 'needs-work', since: 2 }],
-    ['three right answers clear a need, even a week apart', ['WW', 'R', 'R', 'R'], { standing: 'understood' }],
-    ['a cleared need is forgotten', ['WW', 'RRR', 'W'], { standing: 'too-little', missed: 1 }],
+    ['a need stays after one more miss', ['WW', 'W'], { standing: 'needs-work', missed: 3, missedIn: { meeting: 2 } }],
+    ['a need stays after one right answer', ['WW', 'R'], { standing: 'needs-work', missedIn: { meeting: 1 } }],
+    ['one miss in each of two weeks is a need', ['RR', 'W', 'W'], { standing: 'needs-work', uncleared: 2 }],
+    ['three right answers clear a need, even a week apart', ['WWW', 'R', 'R', 'R'], { standing: 'understood' }],
+    ['what was understood stays so without new work', ['RR', ''], { standing: 'understood', untried: true }],
+    ['what was understood stays so after one miss', ['WW', 'RRR', 'W'], { standing: 'understood', uncleared: 1 }],
   ])('%s', (_, weeks, expected) => {
-    expect(inLastOf(...weeks.map((codes) => [stage(codes)]))).toMatchObject(expected);
+    expect(inLastOf(...weeks)).toMatchObject(expected);
   });
 
-  test('a single miss isn’t mentioned unless the concept comes up, and a mastered need is gone', () => {
-    expect(inLastOf([stage('W')], [])).toBeUndefined();
-    expect(inLastOf([stage('WW'), stage('', ['knowing'])], [])).toBeUndefined();
-  });
-
-  test('work that is on a shelf carries the same needs', () => {
-    const evidence = attempts('r.-WwR');
-    expect(carriedAfter([{ evidence: [], trails: trailsOf(evidence) }], {}, 1)).toEqual(
-      carriedAfter([{ evidence }], {}, 1),
-    );
+  test('a mistake that broke agreement is mentioned only in its own week', () => {
+    expect([inLastOf('!').harmful, inLastOf('!', '').harmful]).toEqual([true, undefined]);
   });
 });
 
+test('a trail gives back the attempts that were written to it', () => {
+  const ticket = attempts('RW', 'promising').map((one) => ({
+    ...one,
+    ticket: true,
+    source: { ...one.source, option: 'reject-4' },
+  }));
+  const [first, second] = [attempts('r.-Ww'), [...attempts('h!R'), ...ticket]];
+  const trails = [first, second].reduce((earlier, one) => withAttempts(earlier, attemptsIn(PROTOCOLS, one)), {});
+  expect(attemptsOfTrails(trails)).toEqual(attemptsIn(PROTOCOLS, [...first, ...second]));
+});
+
+test('a student’s misconception is the commonest behind their uncleared misses', () => {
+  const believing = (...ids) => ids.map((misconception) => ({ ...attempts('W')[0], misconception }));
+  const evidence = [...believing('more-messengers', 'more-messengers', 'more-messengers'), ...attempts('RRR')];
+  evidence.push(...believing('sent-is-received', 'sent-is-received', 'silence-means-no'));
+  expect(standingsAfter([{ evidence }]).knowing.misconception).toBe('sent-is-received');
+});
+
 test('practice is for those who need work, have a miss to make up for, or have shown nothing', () => {
-  const isProposed = (codes) => needsPractice(standingsOf(PROTOCOLS, [stage(codes)]).knowing);
+  const isProposed = (codes) => needsPractice(standingsAfter([stage(codes)]).knowing);
   expect(['', '.', 'W', 'RW', 'rWW'].map(isProposed)).toEqual([true, true, true, true, true]);
   expect(['R', 'RR', 'RRRW'].map(isProposed)).toEqual([false, false, false]);
 });
 
-const standingsFor = (own, carried) =>
-  standingsOf(
-    PROTOCOLS,
-    [{ evidence: Object.entries(own).flatMap(([concept, codes]) => attempts(codes, concept)) }],
-    carried,
-  );
+const workOn = (own) => [{ evidence: Object.entries(own).flatMap(([concept, codes]) => attempts(codes, concept)) }];
+const standingsFor = (...weeks) => standingsAfter(...weeks.map(workOn));
 const needsOf = (...students) => classNeeds(PROTOCOLS, { ...students.map((own) => standingsFor(own)) });
-const times = (length, own) => Array.from({ length }, () => own);
 
 test('a student’s needs begin with the most missed, and leave out a single slip', () => {
   expect(conceptsNeedingWork(standingsFor({ chosen: 'WW', knowing: 'WWW', progress: 'W' }))).toEqual([
@@ -154,9 +216,25 @@ test('a student’s needs begin with the most missed, and leave out a single sli
   ]);
 });
 
+test('students rank by the concepts on which they need work, and then by their misses on those', () => {
+  const ranked = [
+    { chosen: 'W', knowing: 'W' },
+    { chosen: 'WW' },
+    { chosen: 'WWWWW' },
+    { chosen: 'WW', knowing: 'WW' },
+  ];
+  const needs = ranked.map((own) => needOf(standingsFor(own)));
+  expect(needs[0]).toBe(0);
+  expect([...new Set(needs)].toSorted((a, b) => a - b)).toEqual(needs);
+});
+
+test('a student who has understood a concept isn’t among those who missed it', () => {
+  expect(classNeeds(PROTOCOLS, { ana: standingsFor({ knowing: 'RRW' }, { knowing: 'R' }) })).toEqual([]);
+});
+
 test('a class’s needs begin with what the most students missed', () => {
   const once = { chosen: 'W', progress: 'W', majorities: 'W' };
-  const needs = needsOf(once, ...times(3, { knowing: 'rrrW' }), ...times(2, { knowing: 'rrR' }), { reporting: 'ww' });
+  const needs = needsOf(once, ...times(3, { knowing: 'rW' }), ...times(2, { knowing: 'rrR' }), { reporting: 'ww' });
   expect(needs).toEqual([
     {
       concept: 'knowing',
@@ -165,8 +243,19 @@ test('a class’s needs begin with what the most students missed', () => {
       missedBy: ['1', '2', '3'],
       isHarmful: false,
       misconception: 'silence-means-no',
+      believers: 3,
+      rule: null,
     },
-    { concept: 'reporting', met: 1, needWork: 1, missedBy: ['6'], isHarmful: false, misconception: null },
+    {
+      concept: 'reporting',
+      met: 1,
+      needWork: 1,
+      missedBy: ['6'],
+      isHarmful: false,
+      misconception: null,
+      believers: 0,
+      rule: null,
+    },
   ]);
 });
 
@@ -181,8 +270,8 @@ test('one mistake that broke agreement ranks above what a few students missed, b
 });
 
 test('a need from a week on another protocol isn’t one to revisit', () => {
-  const carried = carriedAfter([stage('WW')], {}, 1);
-  const needs = (own) => classNeeds(PROTOCOLS, { r1: standingsFor(own, carried) }).map(({ concept }) => concept);
+  const needs = (own) =>
+    classNeeds(PROTOCOLS, { r1: standingsFor({ knowing: 'WW' }, own) }).map(({ concept }) => concept);
   expect(needs({ voting: 'R' })).toEqual([]);
   expect(needs({ chosen: 'R' })).toEqual(['knowing']);
 });

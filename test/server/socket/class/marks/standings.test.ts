@@ -49,28 +49,55 @@ test('a meeting and its homework have the same standings, in which mastery count
   expect((await term.table()).map((row) => row.slice(0, 2))).toEqual(marks);
 });
 
-test('mastery in a later week counts too, also once the work is archived', async () => {
+test('mastery in a later week leaves an earlier week as it was, also once the work is archived', async () => {
   const { term, ann } = await afterTicket();
+  const before = await standingsIn(term, { meeting: 1 });
   await term.nextMeeting();
   await term.step('end');
   await assign(term, { meeting: 2 });
   await term.homework(1, { as: ann }, RIGHT);
-  const before = await standingsIn(term, { meeting: 1 });
-  expect(before[await term.recordOf('Ann')].promising).toMatchObject({ standing: 'understood', mastered: true });
+  expect(await standingsIn(term, { meeting: 1 })).toEqual(before);
+  expect(await promisingIn(term, { meeting: 2 })).toEqual(['understood', 'understood', 'not-met']);
   await term.nextMeeting();
   await term.nextMeeting();
   await term.restart();
   expect(await standingsIn(term, { meeting: 1 })).toEqual(before);
 });
 
-test('homework from before a meeting says nothing about that meeting', async () => {
-  const { term, ann } = await afterTicket();
-  await assign(term);
-  await term.homework(1, { as: ann }, RIGHT);
+test('without a scope, the standings are those of the last week that has work', async () => {
+  const { term } = await afterTicket();
+  await term.nextMeeting();
+  const now = accepted(await term.instructor.request('standings', {}));
+  expect(now).toMatchObject({ week: 1, standings: await standingsIn(term, { meeting: 1 }) });
+});
+
+test('homework that a student did before coming counts before the meeting', async () => {
+  const { term, bo } = await afterTicket();
+  await term.nextMeeting();
+  await assign(term, { meeting: 2 });
+  await term.homework(1, { as: bo }, RIGHT);
   term.now += DAY;
+  await term.enter(bo);
+  await term.step('ticket');
+  await term.ticket(bo, WRONG);
+  expect((await promisingIn(term, { meeting: 2 }))[1]).toBe('needs-work');
+});
+
+test('the trend counts each week’s standings, and says what to revisit now', async () => {
+  const { term, ann } = await afterTicket();
+  const trend = async () => accepted(await term.instructor.request('trend', {}));
+  expect((await trend()).needs).toMatchObject([{ concept: 'promising', needWork: 1, believers: 1 }]);
   await term.nextMeeting();
   await term.step('end');
-  expect(await promisingIn(term, { meeting: 2 })).toEqual(['not-met', 'not-met', 'not-met']);
+  await assign(term, { meeting: 2 });
+  await term.homework(1, { as: ann }, RIGHT);
+  expect(await trend()).toMatchObject({
+    weeks: [
+      { meeting: 1, students: 3, concepts: { promising: { understood: 1, 'needs-work': 1, tried: 2 } } },
+      { meeting: 2, students: 3, concepts: { promising: { understood: 2, 'needs-work': 0, tried: 1 } } },
+    ],
+    needs: [],
+  });
 });
 
 test('a need lasts through later weeks, on a shelf too, until later work clears it', async () => {
@@ -92,7 +119,9 @@ test('a need lasts through later weeks, on a shelf too, until later work clears 
   await assign(term, { meeting: 4 });
   await term.homework(1, { as: ann }, RIGHT);
   await term.nextMeeting();
-  expect((await standingsIn(term, { meeting: 5 }))[record]).toEqual({});
+  expect((await standingsIn(term, { meeting: 5 }))[record]).toMatchObject({
+    promising: { standing: 'understood', untried: true },
+  });
 });
 
 test.each(['promising', 'accepting'])(
