@@ -10,6 +10,7 @@ import { createHost } from '#shared/host/host.ts';
 import { DamagedStream, type ServerStore } from '#shared/host/base/store.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import type { Config } from './config.ts';
+import { pastInstaller, readBuiltPast, withSharedPasts } from './demo/shared-pasts.ts';
 import { createApp } from './http/app.ts';
 import { stripBasePath } from './http/base-path.ts';
 import { createRoutes } from './http/routes.ts';
@@ -86,7 +87,8 @@ export function createApplication(options: ApplicationOptions): Application {
   const origins = publicUrl === null ? config.origins : [...config.origins, new URL(publicUrl).origin];
   const memory = limits.heapShare * getHeapStatistics().heap_size_limit;
   // Reads from a shared store aren't paced: a server that takes over from another has to read hundreds of rooms at once.
-  const store = withDamageLog(shared ? options.store : pacingReads(options.store, clock, memory / READING_BYTES), log);
+  const paced = shared ? options.store : pacingReads(options.store, clock, memory / READING_BYTES);
+  const store = withSharedPasts(withDamageLog(paced, log), wallTime);
   const metrics = newMetrics();
   const disk = new DiskBudget(limits.diskBytes, options.store.diskUse, log);
   const hostDeps = {
@@ -166,6 +168,7 @@ export function createApplication(options: ApplicationOptions): Application {
     rooms,
     classes,
     classPassword: new ClassPassword(config, store),
+    demoPast: pastInstaller(store, readBuiltPast),
     signIn: startSignIn(config.signIn, { storedKey: linkKey, wallTime, timeoutMs: limits.signInMs, log }),
     limitsClasses: config.signIn?.limitsClasses ?? false,
     verdicts,

@@ -1,6 +1,6 @@
 /**
  * npm run build: builds if a source has changed. The client goes to dist/client as static files. The server goes to
- * dist/server as plain JavaScript.
+ * dist/server as plain JavaScript, with the past of the demonstration.
  */
 import { cpSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
@@ -24,6 +24,9 @@ const SOURCES = [
   'vite.config.ts',
   'tools/build.ts',
   'tools/chunks.ts',
+  'tools/bench/support/fake-clock.ts',
+  'tools/bench/support/in-process-server.ts',
+  'tools/demo',
   'tools/first-screen.ts',
   'tools/licenses.ts',
   'tools/message-catalogue.ts',
@@ -69,7 +72,6 @@ async function build(): Promise<void> {
   process.env['NODE_ENV'] = 'production';
   // Imported here and not at the top, so that the server's process never loads Vite.
   const { build: viteBuild } = await import('vite');
-  await viteBuild({ configFile: path.join(ROOT, 'vite.config.ts'), mode: 'production', logLevel: 'warn' });
   await viteBuild({
     configFile: false,
     root: ROOT,
@@ -96,6 +98,10 @@ async function build(): Promise<void> {
       },
     },
   });
+  // Playing the demonstration's past takes about ten seconds, so it runs beside the client's build.
+  const playing = run(process.execPath, ['tools/run.mjs', 'tools/demo/pack-past.ts']);
+  await viteBuild({ configFile: path.join(ROOT, 'vite.config.ts'), mode: 'production', logLevel: 'warn' });
+  if ((await playing) !== 0) throw new Error('The past of the demonstration could not be played.');
   cpSync(path.join(ROOT, 'client', 'platform', 'site'), SITE_OVERLAY, { recursive: true });
   // This step comes last, because it makes this process look like a browser.
   await (await import('./first-screen.ts')).writeFirstScreens(path.join(SITE_OVERLAY, 'index.html'));

@@ -78,6 +78,16 @@ function ledHere(): readonly string[] {
   return (recall('desks') ?? '').split(' ').filter((code) => code !== '');
 }
 
+export function rememberLatestDemo(code: string): void {
+  remember('latest-demo', code);
+}
+
+/** The classes whose games this browser may list: its own, and its latest demo. All demos have the same past games. */
+export function classesWithGames(): readonly string[] {
+  const demo = recall('latest-demo');
+  return demo === null ? ownClasses() : [...new Set([...ownClasses(), demo])];
+}
+
 export function forgetOwnClass(code: string): void {
   forgetClassNote(code);
   removeAccountClass(code);

@@ -2,10 +2,12 @@
 import { existsSync } from 'node:fs';
 import type { Store } from '#shared/host/base/store.ts';
 import { configFrom, type Config } from '../config.ts';
+import { withSharedPasts } from '../demo/shared-pasts.ts';
 import { databaseFileIn, openDataFolder } from '../store/open-data-folder.ts';
 import { describeDatabase, openPostgres } from '../store/open-postgres.ts';
 import { newLog } from '../system/log.ts';
 import { packageRoot } from '../system/package-root.ts';
+import { wallTime } from '../system/system-clock.ts';
 import { CommandError, dataFolder, type Invocation } from './command.ts';
 
 export function readConfig(): Config {
@@ -29,7 +31,7 @@ export async function openExisting(
   const log = newLog('warn', process.stderr);
   const opened = (store: Store | string, location: string) => {
     if (typeof store === 'string') throw new CommandError(store);
-    return { store, location };
+    return { store: withSharedPasts(store, wallTime), location };
   };
   if (database !== null && data === undefined)
     return opened(await openPostgres(database, log, { ...limits, mustExist: true }), describeDatabase(database));

@@ -18,6 +18,8 @@ export interface SocketDeps {
   readonly rooms: Rooms;
   readonly classes: Classes;
   readonly classPassword: ClassPassword;
+  /** Resolves to the id of the demonstration's past, once the store has it. */
+  readonly demoPast: () => Promise<string>;
   /** Campus sign-in, or why there is none. */
   readonly signIn: SignIn | Refused;
   /** Only the accounts that the operator lists may open a class. */

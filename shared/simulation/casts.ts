@@ -24,7 +24,7 @@ const quick = (habit: Habit): StudentProfile => ({ habit, pace: QUICK });
 /** Each row is a room. In its first battle, officers and generals alternate along the row, beginning with an officer. */
 const DEMO_ROOMS: readonly (readonly StudentProfile[])[] = [
   [usual(), usual('stuck'), usual(), usual(), usual(), usual()],
-  [usual(), usual(), usual(4), usual(), usual(), usual()],
+  [usual(), usual(), usual(), usual(), usual(), usual()],
   (['stubborn', 'correct', 'stubborn', 'correct', 'stubborn', 'correct'] as const).map(quick),
   [usual(), usual(), usual(), { ...usual(), drops: true }, usual(), usual(2)],
 ];
@@ -33,6 +33,12 @@ const DEMO_ROOMS: readonly (readonly StudentProfile[])[] = [
 export const DEMO_STUDENTS: readonly StudentProfile[] = [0, 1, 2, 3, 4, 5].flatMap((seat) =>
   DEMO_ROOMS.flatMap((room) => room[seat] ?? []),
 );
+
+/** The demo's past has this many meetings, each with one assignment. */
+export const PAST_WEEKS = 2;
+
+/** The token by which that past knows the demo's student at this index. */
+export const pastStudentToken = (index: number): string => `demo-student-${index + 1}`.padEnd(32, '-');
 
 /** A phone that `drops` is offline for most of every two minutes. `elapsed`: milliseconds since the games began. */
 export function isOffline({ drops }: StudentProfile, elapsed: number): boolean {

@@ -42,6 +42,8 @@ export interface StudentOptions {
   readonly pace: () => readonly [number, number];
   /** The lines from which the student picks a reason for their second vote. Without any, they give none. */
   readonly reasons?: readonly string[];
+  /** Whether the student works on this assignment, by its number. By default, they do all their homework. */
+  readonly doesHomework?: (assignment: number) => boolean;
 }
 
 /** Something that the page offers. Thinking starts again whenever another task takes its place. */
@@ -339,9 +341,9 @@ export class SimulatedStudent {
   }
 
   #homeworkTask(): Task | null {
-    const { code, token, name } = this.#options;
+    const { code, token, name, doesHomework } = this.#options;
     for (const { assignment, ...rest } of this.#class?.homework ?? []) {
-      if (!('task' in rest) || rest.task.kind !== 'questions') continue;
+      if (!('task' in rest) || rest.task.kind !== 'questions' || doesHomework?.(assignment) === false) continue;
       const send = async (command: QuizCommand): Promise<void> => {
         if (!this.#homework.has(assignment)) await this.#ask('beginWorksheet', { code, assignment, name, token });
         const answer = await this.#ask('worksheet', { code, assignment, token, command });

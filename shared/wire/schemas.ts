@@ -244,6 +244,8 @@ export function requestSchemas(protocols: BaseProtocols) {
       plan: v.exactOptional(agendaSchema(protocols)),
       passphrase: v.exactOptional(secretWords),
       rehearsal: v.exactOptional(v.boolean()),
+      /** Opens the demonstration, in this language: a rehearsal with a past, which has its own settings and agenda. */
+      demo: v.exactOptional(v.picklist(['en', 'zh'])),
       /** The server's password, if it requires one. */
       password: v.exactOptional(secretWords),
       /** From `finishSignIn`. The class is tied to that account. */

@@ -142,7 +142,7 @@
     {#if mayEdit && toMeet.length > 0 && (usual !== null || drafts.length > 0)}
       <p class="small muted">{m.homework_others_too({ sections: listed(toMeet) })}</p>
     {/if}
-    {#if mayEdit}<LaptopNote />{/if}
+    {#if mayEdit}<LaptopNote {view} />{/if}
   </section>
 {/if}
 <HomeworkForms bind:this={forms} {model} {view} />

@@ -5,7 +5,7 @@ import { keysUnder } from '../../platform/browser/storage.ts';
 import { balancerKeyOf } from '../../platform/net/balancer-key.ts';
 import type { Credential } from '../../platform/net/credentials.ts';
 import { post } from '../../platform/net/http.ts';
-import { ownClasses, recallOwnClass } from '../../accounts/instructor-credentials.ts';
+import { classesWithGames, recallOwnClass } from '../../accounts/instructor-credentials.ts';
 import { classCredentials } from '../../accounts/student-credentials.ts';
 import type { PastGame } from './games.ts';
 import { builtInTitle } from './lesson-title.ts';
@@ -16,7 +16,7 @@ import type { SessionSummary, StoredBody, StoredSession } from './stored-session
 function credentials(): readonly Credential[] {
   if (!HAS_SERVER) return [];
   const attended = keysUnder('class/').map((key) => classCredentials.recall(key.slice('class/'.length)));
-  return [...ownClasses().map(recallOwnClass), ...attended].filter((one) => one !== null);
+  return [...classesWithGames().map(recallOwnClass), ...attended].filter((one) => one !== null);
 }
 
 /** `isPartial`: a class couldn't be reached. One that is gone, or has withdrawn its key, simply has no games. */

@@ -75,7 +75,7 @@ function companyWords(games: GameGroup): readonly (string | undefined)[] {
   if (inClass) {
     const { meeting = 1, assignment, section, rehearsal } = inClass;
     const part = assignment === undefined ? m.term_meeting({ meeting }) : m.term_homework({ number: assignment });
-    return [ofClass, rehearsal ? m.rehearsal_label() : part, section];
+    return [ofClass, rehearsal ? m.rehearsal_label() : undefined, part, section];
   }
   if (origin === 'class') return [ofClass];
   if (origin === 'example') return [m.library_examples()];

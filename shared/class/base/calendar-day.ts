@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { checkFields } from '../../engine/game/schemas.ts';
 
-const HOUR_MS = 3_600_000;
+export const HOUR_MS = 3_600_000;
 
 /** The day's midnight in UTC, in milliseconds since 1970. Null if there is no such day. */
 export function midnightOf(text: string): number | null {

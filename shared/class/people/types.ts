@@ -28,6 +28,15 @@ export type PeoplePart<Declaration> = ClassPart<Declaration, PeopleState, People
 /** A rehearsal is a class with simulated students. Once it has ended, it admits nobody. */
 export type RehearsalStatus = 'on' | 'ended';
 
+/** The shared weeks that come before a demonstration's own log. */
+export interface ClassPast {
+  readonly id: string;
+  /** When those weeks end for this class, in milliseconds since 1970. */
+  readonly endsAt: number;
+  /** The language of their names and titles. */
+  readonly language: 'en' | 'zh';
+}
+
 type TeamRecord =
   | { readonly type: 'colleague-set'; readonly colleague: Colleague }
   /** The instructor opened the class. This counts as use, so it postpones the class's deletion. */
@@ -57,6 +66,7 @@ export interface TeamDeclaration {
     readonly rehearsal: RehearsalStatus | null;
     /** When a rehearsal that was opened without a password is deleted, in milliseconds since 1970. */
     readonly trialEnds?: number;
+    readonly past?: ClassPast;
   };
   /** Does nothing in a real class. */
   commands: { readonly type: 'end-rehearsal' };

@@ -5,8 +5,8 @@ import { adoptTickets } from '../meetings/participation/marking-rules.ts';
 
 export const openingPart: WholePart<OpeningDeclaration> = {
   internalCommands: {
-    open(state, { code, link, passphrase, settings, agenda, rehearsal, trialEnds }) {
-      const opened: ClassEvent = { type: 'opened', code, link, passphrase, settings };
+    open(state, { code, link, passphrase, settings, agenda, rehearsal, trialEnds, past }) {
+      const opened: ClassEvent = { type: 'opened', code, link, passphrase, settings, ...(past && { past }) };
       const planned: readonly ClassEvent[] = agenda === undefined ? [] : [{ type: 'planned', steps: agenda }];
       const trial = trialEnds !== undefined && { trialEnds };
       const rehearsed: readonly ClassEvent[] = rehearsal ? [{ type: 'rehearsal-set', status: 'on', ...trial }] : [];
@@ -14,6 +14,12 @@ export const openingPart: WholePart<OpeningDeclaration> = {
     },
   },
   events: {
-    opened: (_, { code, link, passphrase, settings }) => ({ code, ownerTokenHash: link, passphrase, settings }),
+    opened: (_, { code, link, passphrase, settings, past }) => ({
+      code,
+      ownerTokenHash: link,
+      passphrase,
+      settings,
+      ...(past && { past }),
+    }),
   },
 };

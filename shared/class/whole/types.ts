@@ -1,7 +1,7 @@
 /** A whole class: the sum of its subjects, and the few commands that join several of them. */
 import type { Decision, DecisionContext } from '../base/decision.ts';
 import type { RecapState, RecapEvent, RecapInternalCommand } from '../recap/types.ts';
-import type { PeopleCommand, PeopleInternalCommand } from '../people/types.ts';
+import type { ClassPast, PeopleCommand, PeopleInternalCommand } from '../people/types.ts';
 import type { EvidenceCommand } from '../evidence/types.ts';
 import type { MeetingsCommand, MeetingsInternalCommand, MeetingsContext } from '../meetings/types.ts';
 import type { HomeworkCommand, HomeworkInternalCommand } from '../homework/types.ts';
@@ -48,6 +48,7 @@ export interface OpeningDeclaration {
     readonly agenda?: readonly StoredStep[] | undefined;
     readonly rehearsal?: boolean | undefined;
     readonly trialEnds?: number | undefined;
+    readonly past?: ClassPast | undefined;
   };
   events:
     /** `link` and `passphrase` are hashes of the credentials for the instructor's dashboard. */
@@ -57,6 +58,8 @@ export interface OpeningDeclaration {
       readonly link: string;
       readonly passphrase: string;
       readonly settings: ClassSettings;
+      /** The log continues this past, so its fold begins with that one's state. */
+      readonly past?: ClassPast;
     };
 }
 

@@ -22,3 +22,9 @@ export const CACHE_KINDS = ['snapshot', 'shelf', 'digests'];
 export const isCache = (stream: string): boolean => CACHE_KINDS.some((kind) => stream.startsWith(`${kind}/`));
 /** Whether the stream holds one of the server's own keys, as a single line. */
 export const isKey = (stream: string): boolean => stream.startsWith('key/');
+/** A shared past in its compressed form. It stores only names, and no lines. */
+export const packedPastStream = (id: string): string => `past/${id}`;
+/** A part of a shared past, such as its log. */
+export const pastStream = (id: string, part: string): string => `history/${id}-${part}`;
+/** The shared past that a part, a room or a game belongs to. No id that a host makes up is as long as theirs. */
+export const pastIdOf = (stream: string): string | null => /^\w+\/(past-[\da-f]{8})-/.exec(stream)?.[1] ?? null;

@@ -8,6 +8,7 @@ import { judgeDesignsInThread } from '#server/judge/judge-in-thread.ts';
 import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
 import { uploadPicture } from '#server/http/pictures.ts';
+import { pastInstaller, readBuiltPast, withSharedPasts, type PackedPast } from '#server/demo/shared-pasts.ts';
 import { DiskBudget } from '#server/limits/disk-budget.ts';
 import { LIMITS } from '#server/limits/limits.ts';
 import { newRateLimits } from '#server/limits/rate-limiters.ts';
@@ -18,6 +19,7 @@ import { awakeClock } from '#server/system/awake-clock.ts';
 import { newMetrics } from '#server/system/metrics.ts';
 import { randomIds } from '#server/system/random-ids.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
+import type { Ids } from '#shared/host/base/deps.ts';
 import { jsonOf } from '#shared/host/base/json-text.ts';
 import { judgeGame } from '#shared/host/base/judge-game.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
@@ -29,7 +31,7 @@ import { WIRE_VERSION, type Answer, type ResponseCallback, type ServerToClient }
 import { fakeClock } from './fake-clock.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { createApi } from '#server/socket/handlers/all.ts';
-import type { Protocols } from '#shared/full-protocol.ts';
+import { isPlayable, type BaseProtocols } from '#shared/full-protocol.ts';
 
 const TERM_BEGINS = Date.UTC(2027, 0, 11, 9);
 /** A whole campus shares one address, which is the hardest case for the limits. */
@@ -104,14 +106,18 @@ function count(counts: Map<string, number>, key: string): void {
 
 /** What the server is made of. By default, the same as in `server/main.ts`. */
 interface Build {
-  readonly protocols: Protocols;
+  readonly protocols: BaseProtocols;
   /** The server watches for standstills. That takes a timer for each second, which would slow a term down. */
   readonly maySleep?: boolean;
+  /** The wall time at which it starts. */
+  readonly begins?: number;
+  readonly ids?: Partial<Ids>;
+  readonly demoPast?: () => Promise<PackedPast>;
 }
 
 export class InProcessServer {
   readonly clock = fakeClock();
-  readonly wallTime = (): number => TERM_BEGINS + this.#timeAsleep + this.clock.now();
+  readonly wallTime = (): number => (this.#build.begins ?? TERM_BEGINS) + this.#timeAsleep + this.clock.now();
   readonly store: ServerStore;
   /** How often each request was refused with each code, as in `act no-game`. */
   readonly refusals = new Map<string, number>();
@@ -171,8 +177,9 @@ export class InProcessServer {
   }
 
   #start(): { readonly host: Host; readonly deps: CallerDeps } {
-    const { store, wallTime } = this;
-    const { protocols, maySleep = false } = this.#build;
+    const { wallTime } = this;
+    const store = withSharedPasts(this.store, wallTime);
+    const { protocols, maySleep = false, ids, demoPast = readBuiltPast } = this.#build;
     const clock = maySleep ? awakeClock(this.clock, wallTime) : this.clock;
     const log = pino({ level: 'error', serializers: { error: pino.stdSerializers.err } }, process.stderr);
     const both = { protocols, clock, limits: LIMITS, log, metrics: newMetrics() };
@@ -180,9 +187,9 @@ export class InProcessServer {
       ...both,
       store,
       wallTime,
-      ids: { ...randomIds, seed: () => `game ${this.#dice.below(1e9)}` },
+      ids: { ...randomIds, seed: () => `game ${this.#dice.below(1e9)}`, ...ids },
       chance: () => this.#dice.below(1000) / 1000,
-      judge: (text) => Promise.resolve(judgeGame(protocols, text)),
+      judge: (text) => Promise.resolve(judgeGame(protocols.filter(isPlayable), text)),
       lan: () => [],
     });
     const deps: CallerDeps = {
@@ -193,6 +200,7 @@ export class InProcessServer {
       verdicts: host.verdicts,
       ...createApi(protocols),
       classPassword: new ClassPassword({ classPassword: null, publicUrl: null, inImage: false }, store),
+      demoPast: pastInstaller(store, demoPast),
       signIn: refused('no-sign-in'),
       limitsClasses: false,
       rateLimits: newRateLimits(LIMITS, clock),

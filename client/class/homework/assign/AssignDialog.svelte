@@ -226,7 +226,7 @@
     novalidate
   >
     <DeadlineField bind:this={deadline} bind:typed={due} stored={offeredDeadline} onedit={keep} />
-    <LaptopNote />
+    <LaptopNote {view} />
     {#if !isPractice}
       <div class="tiles" style:--tile="13rem" style:gap="0" role="radiogroup" aria-label={m.assign_kind()}>
         {#each kinds as [value, words] (value)}

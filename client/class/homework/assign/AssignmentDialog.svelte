@@ -13,7 +13,6 @@
   import { homeworkTitle, homeworkWords } from '#client/ui/words/homework.ts';
   import DeadlineField from '../../base/parts/DeadlineField.svelte';
   import { isOpenForAnySection } from '#shared/class/homework/deadlines.ts';
-  import LaptopNote from './LaptopNote.svelte';
   import MeetingSelect from './MeetingSelect.svelte';
   import SectionDeadlines from './SectionDeadlines.svelte';
   import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
@@ -86,7 +85,6 @@
         <AddressChoice lan={view.lan} class="valley-box" />
       </div>
     </div>
-    {#if taking}<LaptopNote />{/if}
     {#if model.may('co-instructor') && view.roster.length > 0 && !view.linksOnly}
       <p class="small muted">{m.assign_by_name()}</p>
     {/if}

@@ -1,21 +1,12 @@
-<script lang="ts" module>
-  import { SvelteSet } from 'svelte/reactivity';
-
-  /** The notes on the page, in the order in which they appeared. Only the last is shown, such as a dialog's over a card's. */
-  const mounted = new SvelteSet<string>();
-</script>
-
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import { isOnServerMachine } from '#client/platform/net/invite-address.svelte.ts';
 
-  /** Warns an instructor who runs the server on their own computer that homework depends on that computer. */
-  const uid = $props.id();
-  onMount(() => {
-    mounted.add(uid);
-    return () => mounted.delete(uid);
-  });
+  /** Warns an instructor who runs the server on their own computer, before the class's first homework, that it depends on that computer. */
+  let { view }: { view: Pick<DashboardView, 'assignments' | 'rehearsal'> } = $props();
 </script>
 
-{#if isOnServerMachine() && [...mounted].at(-1) === uid}<p class="callout small">{m.homework_needs_server()}</p>{/if}
+{#if isOnServerMachine() && view.assignments.length === 0 && view.rehearsal === undefined}
+  <p class="callout small">{m.homework_needs_server()}</p>
+{/if}

@@ -3,7 +3,7 @@
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { goToDashboard } from '#client/platform/browser/navigation.ts';
   import { m } from '#messages';
-  import { markAsDemo } from './demo-class.ts';
+  import { markAsDemo, openDemo } from './demo-class.ts';
   import type { Reply } from '#client/platform/net/response.ts';
   import Icon from '#client/ui/parts/Icon.svelte';
   import TextField from '#client/ui/parts/TextField.svelte';
@@ -27,9 +27,12 @@
     event.preventDefault();
     if (isOpening) return;
     isOpening = true;
-    const reply = await openRehearsal(protocolIn(protocols, view.settings.room).outline, view, password);
+    const { outline } = protocolIn(protocols, view.settings.room);
+    // Only Paxos has a demo with a past.
+    const hasPast = wantsDemo && outline.id === 'paxos';
+    const reply = await (hasPast ? openDemo(password, view.code) : openRehearsal(outline, view, password));
     isOpening = false;
-    if (reply.ok && wantsDemo) markAsDemo(reply.code);
+    if (reply.ok && wantsDemo && !hasPast) markAsDemo(reply.code);
     if (reply.ok) await goToDashboard(reply.code);
     else refusal = reply;
   }

@@ -50,7 +50,8 @@ export async function openRehearsal(
 ): Promise<Reply<'openClass'>> {
   const { code: real, agenda, settings } = view;
   const steps = withoutDebriefs(agenda.steps);
-  const reply = await openClass(password, steps, {
+  const reply = await openClass(password, {
+    plan: [...steps],
     settings: { ...settings, room: defaultSettings(outline) },
     rehearsal: true,
   });

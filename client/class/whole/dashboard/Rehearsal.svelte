@@ -11,7 +11,7 @@
   import { copyRehearsalEdits } from '../../meetings/unsaved-agenda.ts';
   import { m } from '#messages';
   import OpenClass from './OpenClass.svelte';
-  import { isDemo } from '../../meetings/rehearsal/demo-class.ts';
+  import { hasPast, isDemo } from '../../meetings/rehearsal/demo-class.ts';
   import { openSocket } from '#client/platform/net/open-socket.ts';
   import type { ClientSocket } from '#client/platform/net/socket-interface.ts';
   import { demoStep, projectRehearsal, rehearsedIn } from '../../meetings/rehearsal/rehearsal.ts';
@@ -20,6 +20,8 @@
     DEMO_STUDENTS,
     habitOf,
     isOffline,
+    PAST_WEEKS,
+    pastStudentToken,
     REHEARSAL_STUDENTS,
     type StudentProfile,
   } from '#shared/simulation/casts.ts';
@@ -40,6 +42,7 @@
   const code = untrack(() => view.code);
   const real = rehearsedIn(code);
   const demo = isDemo(code);
+  const pastWeeks = hasPast(code) ? PAST_WEEKS : 0;
   const cast = demo ? DEMO_STUDENTS : REHEARSAL_STUDENTS;
   const isOn = $derived(view.rehearsal !== 'ended');
   const protocol = $derived(protocolIdOf(view.settings.room));
@@ -47,8 +50,10 @@
 
   $effect(() => (isOn && real !== null ? projectRehearsal(code, real) : undefined));
 
-  /** The step that a demo skips to once its students have joined. Null after the first step has been taken. */
-  const skipsTo = $derived(demo && isOn && view.agenda.elapsed === null ? demoStep(view.agenda.steps) : null);
+  /** The step that a demo skips to once its students have joined. The visitor takes all later steps and meetings. */
+  const skipsTo = $derived(
+    demo && isOn && view.meeting === pastWeeks + 1 && view.agenda.elapsed === null ? demoStep(view.agenda.steps) : null,
+  );
   const isFull = $derived(view.students.length >= cast.length);
   $effect(() => {
     if (isFull && skipsTo !== null) untrack(() => void model.teach({ type: 'go', from: view.agenda.at, to: skipsTo }));
@@ -68,19 +73,21 @@
     if (model.status.state === 'online') await ended;
   }
 
-  /** A demonstration ends on the replay of its games. */
+  /** A demo's meeting ends on the replay of its games. The demo goes on, so its students come to the next meeting. */
   const endsOnRecap = $derived(
     demo && isOn && real === null && view.played.some(({ meeting }) => meeting === view.meeting),
   );
 
   async function leave(): Promise<void> {
     const { meeting } = view;
-    const showsRecap = endsOnRecap && model.status.state === 'online';
-    // Only finished games can be replayed.
-    if (showsRecap) await model.teach({ type: 'next-meeting', from: meeting, recess: true });
-    await end();
-    if (showsRecap) await onrecap(meeting);
-    else await (real === null ? goHome() : goToDashboard(real));
+    if (endsOnRecap && model.status.state === 'online') {
+      // Only finished games can be replayed.
+      await model.teach({ type: 'next-meeting', from: meeting, recess: true });
+      await onrecap(meeting);
+    } else {
+      await end();
+      await (real === null ? goHome() : goToDashboard(real));
+    }
   }
 
   // Reruns if the instructor changes the protocol, and the same simulated students then rejoin.
@@ -96,7 +103,7 @@
       const number = students.length + 1;
       const socket = openSocket(code);
       // The same token after a reload brings the same student back.
-      const token = `rehearsal-${code}-${number}`.padEnd(32, '-');
+      const token = pastWeeks > 0 ? pastStudentToken(number - 1) : `rehearsal-${code}-${number}`.padEnd(32, '-');
       sockets.push(socket);
       students.push(
         new SimulatedStudent(known, socket, {
@@ -104,7 +111,9 @@
           token,
           name: demo ? (m.rehearsal_names().split(' ')[number - 1] ?? '') : m.rehearsal_student({ number }),
           habit: habitOf(part, concepts),
-          seed: token,
+          seed: `${code} ${number}`,
+          // The past's homework stays as it was left, with some students yet to begin.
+          doesHomework: (assignment) => assignment > pastWeeks,
           reasons: [m.rehearsal_reason_rule(), m.rehearsal_reason_neighbour(), m.rehearsal_reason_unsure()],
           pace: () => (view.agenda.games === 'on' ? part.pace : undefined) ?? pace(),
         }),

@@ -13,21 +13,25 @@ import { teacherByToken } from '#shared/class/people/students.ts';
 import { sittingOf } from '#shared/class/meetings/sittings.ts';
 
 export const WHOLE_HANDLERS = {
-  openClass: async (caller, { token, settings, plan: agenda, passphrase, password, proof, mustTie, rehearsal }) => {
+  openClass: async (caller, request) => {
     const { deps, throttle } = caller;
-    const founder = await classCreatorOf(proof, mustTie === true && rehearsal !== true, deps);
+    const { token, settings, plan: agenda, passphrase, password, proof, mustTie, demo } = request;
+    const isRehearsal = request.rehearsal === true || demo !== undefined;
+    const founder = await classCreatorOf(proof, mustTie === true && !isRehearsal, deps);
     if (founder !== null && 'ok' in founder) return founder;
-    const kind = await deps.classPassword.admit(caller, password, rehearsal === true);
+    const kind = await deps.classPassword.admit(caller, password, isRehearsal);
     if (typeof kind !== 'string') return kind;
     if (passphrase !== undefined && !isLongPassphrase(passphrase))
       return refused('short-passphrase', { least: MIN_PASSPHRASE_LENGTH });
     if (deps.disk.isNearlyFull) return refused('storage-full');
     return throttle.open('class', async () => {
       const hashed = () => hashPassphrase(passphrase ?? null);
-      const opened = await deps.classes.open(hashToken(token), hashed, settings, agenda, kind);
+      const opened = await (demo === undefined
+        ? deps.classes.open(hashToken(token), hashed, settings, agenda, kind)
+        : deps.classes.openAfter(hashToken(token), kind, { id: await deps.demoPast(), language: demo }));
       if ('ok' in opened) return opened;
       const answer = { ok: true, code: opened.code, token } as const;
-      if (founder === null || rehearsal === true) return answer;
+      if (founder === null || isRehearsal) return answer;
       return (await linkOwnerAccount(opened, founder, hashToken(token))) ?? { ...answer, tied: true };
     });
   },

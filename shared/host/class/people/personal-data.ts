@@ -14,10 +14,13 @@ import {
 } from '#shared/class/people/records/records.ts';
 import { isMeetingPseudonym, type Person, type RecordId } from '#shared/class/base/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '#shared/class/people/roster/roster.ts';
-import type { PeopleState } from '#shared/class/people/types.ts';
+import type { ClassPast, PeopleState } from '#shared/class/people/types.ts';
 import { registerFromRows, rowsOfRegister } from '#shared/class/people/records/stored-records.ts';
 import { isNamesake, uniqueName } from '#shared/engine/room/names.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
+import type { Store } from '../../base/store.ts';
+import { unpackFromLines } from '../base/packed-text.ts';
+import { readPast } from '../base/past.ts';
 import { classStream, rosterStream } from '../../base/stream-names.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import type { ClassDeps } from '../base/deps.ts';
@@ -62,6 +65,16 @@ export async function readPersonalData(
   await store.setNames(rosterStream(code), rows);
   if (names.damaged.size > 0) await store.setNames(classStream(code), names.intact);
   return { names: names.intact, roster: rows };
+}
+
+/** Each class gets its own copy of the names and records of its past, so that it can change and erase them. */
+export async function personalDataOfPast(store: Store, past: ClassPast): Promise<StoredPersonalData> {
+  return unpackFromLines(await readPast(store, past, 'people')) as StoredPersonalData;
+}
+
+export async function storePersonalData(store: Store, code: string, data: StoredPersonalData): Promise<void> {
+  await store.setNames(rosterStream(code), data.roster);
+  await store.setNames(classStream(code), data.names);
 }
 
 export class PersonalData {

@@ -31,6 +31,7 @@ import {
 import type { GameMarker } from '../marks/game-marker.ts';
 import { digestsStream } from '../../base/stream-names.ts';
 import { readCache, writeCache } from '../base/caches.ts';
+import { readPastCache } from '../base/past.ts';
 import type { ClassLog } from '../base/log.ts';
 
 /** So that the judge has the next game while the last is digested. */
@@ -103,8 +104,10 @@ export class Recaps {
   }
 
   async #read(sitting: number): Promise<Digests | null> {
-    const stream = digestsStream(this.#log.code, sitting);
-    return (await readCache<Digests>(this.#deps.store, stream, this.#cacheVersion))?.value ?? null;
+    const { store } = this.#deps;
+    const { past } = this.#log.state;
+    const own = await readCache<Digests>(store, digestsStream(this.#log.code, sitting), this.#cacheVersion);
+    return own?.value ?? (past ? readPastCache(store, past, `digests-${sitting}`, this.#cacheVersion) : null);
   }
 
   async #write(sitting: number, digests: Digests): Promise<void> {

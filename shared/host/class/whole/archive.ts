@@ -94,7 +94,9 @@ export class ClassArchive implements Shelves<ClassState> {
     const since = when === 'pause' ? this.#covered : this.#tried;
     const tail = this.#end.size - since.size;
     const cost = tail + LINE * (this.#end.length - since.length);
-    const isWorth = cost >= Math.max(least, share * this.#covered.bulk) || tail > limits.classLog / 8;
+    // A snapshot would copy a shared past, so a class that has one waits until it needs the space.
+    const savesTime = this.#log.state.past === undefined && cost >= Math.max(least, share * this.#covered.bulk);
+    const isWorth = savesTime || tail > limits.classLog / 8;
     if (isWorth && !this.#isDue) {
       this.#isDue = true;
       void this.#inTurn(async () => {

@@ -10,12 +10,13 @@ import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { IdempotentRequests } from '../../base/idempotent-requests.ts';
 import { Registry } from '../../base/registry.ts';
 import type { Room } from '../../room/room.ts';
-import { readPersonalData, pseudonymsIn } from '../people/personal-data.ts';
+import { personalDataOfPast, pseudonymsIn, readPersonalData, storePersonalData } from '../people/personal-data.ts';
 import { readReasons } from '../meetings/reasons.ts';
 import { Classroom, type LoadedClass } from './classroom.ts';
 import type { ClassDeps } from '../base/deps.ts';
-import { DAY_MS } from '#shared/class/base/calendar-day.ts';
-import { NO_LOG, readClass } from './snapshots.ts';
+import { DAY_MS, HOUR_MS } from '#shared/class/base/calendar-day.ts';
+import { emptyLogAfter, readClass } from './snapshots.ts';
+import type { ClassPast } from '#shared/class/people/types.ts';
 import { hasSeats, selectableProtocols } from '#shared/engine/game/outline.ts';
 import type { RoomAccess } from '../../room/room-view.ts';
 import { removeClass, streamsUsedBy } from './removal.ts';
@@ -29,7 +30,7 @@ import { peopleIn } from '#shared/class/homework/attempts.ts';
 /** A `trial` is a rehearsal that was opened without a password. It stores no pictures, and lasts a day. */
 export type ClassKind = 'real' | 'rehearsal' | 'trial';
 
-type Opening = Omit<Extract<InternalClassCommand, { type: 'open' }>, 'type' | 'code'>;
+type Opening = Omit<Extract<InternalClassCommand, { type: 'open' }>, 'type' | 'code' | 'link'>;
 
 export class Classes extends Registry<Classroom> {
   readonly #deps: ClassDeps;
@@ -60,12 +61,17 @@ export class Classes extends Registry<Classroom> {
     const misfit = firstStepRefusal(protocol.outline, steps ?? []);
     if (misfit) return refused(misfit);
     const settings = chosen ?? { room: defaultSettings(protocol.outline), leftovers: 'bots' };
-    const rehearsal = kind !== 'real';
-    const trialEnds = kind === 'trial' ? this.#deps.wallTime() + DAY_MS : undefined;
-    const opened = await this.#opened.once(link, async () =>
-      this.#openNew({ link, passphrase: await passphrase(), settings, agenda: steps, rehearsal, trialEnds }),
-    );
-    return 'ok' in opened ? opened : ((await this.find(opened.code)) ?? refused('unknown-class', opened));
+    return this.#openOnce(link, kind, async () => ({ passphrase: await passphrase(), settings, agenda: steps }));
+  }
+
+  /** Creates a class that continues a shared past, which ended at the last full hour. */
+  openAfter(link: string, kind: ClassKind, shared: Omit<ClassPast, 'endsAt'>): Promise<Classroom | Refused> {
+    const now = this.#deps.wallTime();
+    const past = { ...shared, endsAt: now - (now % HOUR_MS) };
+    return this.#openOnce(link, kind, async () => {
+      const { state } = await emptyLogAfter(this.#deps, past);
+      return { passphrase: '', settings: state.settings, past };
+    });
   }
 
   /** Notifies the class that one of its rooms was loaded, or that a game began or ended there. */
@@ -151,16 +157,31 @@ export class Classes extends Registry<Classroom> {
     return [...this].map(({ code }) => classStream(code));
   }
 
-  async #openNew(opening: Opening): Promise<{ code: string } | Refused> {
+  /** A retry with the same `link` gets the same class. */
+  async #openOnce(link: string, kind: ClassKind, opening: () => Promise<Opening>): Promise<Classroom | Refused> {
+    const opened = await this.#opened.once(link, async () => this.#openNew(link, kind, await opening()));
+    return 'ok' in opened ? opened : ((await this.find(opened.code)) ?? refused('unknown-class', opened));
+  }
+
+  async #openNew(link: string, kind: ClassKind, opening: Opening): Promise<{ code: string } | Refused> {
+    const { store, wallTime } = this.#deps;
+    const { past } = opening;
+    const log = await emptyLogAfter(this.#deps, past);
+    const people = past ? await personalDataOfPast(store, past) : { names: new Map(), roster: new Map() };
     const code = await this.#deps.freeCode();
-    const classroom = this.add(this.#build(code, { ...NO_LOG, names: new Map(), roster: new Map(), reasons: [] }));
+    const classroom = this.add(this.#build(code, { ...log, ...people, reasons: [] }));
+    const trialEnds = kind === 'trial' ? wallTime() + DAY_MS : undefined;
     const refusal = await new Promise<Refused | null>((resolve) => {
-      classroom.runInternal({ type: 'open', code, ...opening }, resolve);
+      classroom.runInternal({ type: 'open', code, link, rehearsal: kind !== 'real', trialEnds, ...opening }, resolve);
       classroom.downtime.begin();
     });
-    if (refusal === null) classroom.pictures.adopt(opening);
-    else this.drop(classroom, null);
-    return refusal ?? { code };
+    if (refusal !== null) {
+      this.drop(classroom, null);
+      return refusal;
+    }
+    classroom.pictures.adopt(opening);
+    if (past) await storePersonalData(store, code, people);
+    return { code };
   }
 
   #build(code: string, past: LoadedClass): Classroom {

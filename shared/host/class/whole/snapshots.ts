@@ -17,6 +17,7 @@ import { classStream, digestsStream, shelfStream, snapshotStream } from '../../b
 import { inSteps } from '../../base/time-slicing.ts';
 import { assignmentViews } from '../homework/assignment-views.ts';
 import { readCache, writeCache } from '../base/caches.ts';
+import { readPast, readPastCache } from '../base/past.ts';
 
 /** Raise this whenever the same log would give another state, other shelves or other digests. A golden test says when. */
 export const SNAPSHOT_VERSION = 9;
@@ -89,13 +90,32 @@ export async function readClass(deps: ReadingDeps, code: string): Promise<Stored
   return replayClass(deps, code);
 }
 
-/** Ignores the snapshot, so all work is in the state. */
+/** Ignores the class's snapshot, so all work is in the state. */
 export async function replayClass(deps: ReadingDeps, code: string): Promise<StoredLog | null> {
   const chunks = await deps.store.read(classStream(code));
   if (chunks.length === 0) return null;
   const lines = chunks.flatMap((one) => one.lines);
   const commands = chunks.flatMap((one) => one.commands);
-  return continued(deps, NO_LOG, { after: 0, lines, commands });
+  const { past } = JSON.parse(lines[0] ?? '') as Pick<ClassState, 'past'>;
+  return continued(deps, await emptyLogAfter(deps, past), { after: 0, lines, commands });
+}
+
+/** How many states of pasts stay in memory. Visitors who come in the same hour and language share one. */
+const PASTS_KEPT = 4;
+const PAST_STATES = new WeakMap<Store, Map<string, ClassState>>();
+
+/** A class's log before its first line. Its state is the one that its past ends with, in which no work is shelved. */
+export async function emptyLogAfter(deps: ReadingDeps, past: ClassState['past']): Promise<StoredLog> {
+  if (past === undefined) return NO_LOG;
+  const { store } = deps;
+  const known = PAST_STATES.get(store) ?? new Map<string, ClassState>();
+  const key = JSON.stringify(past);
+  const state =
+    known.get(key) ??
+    (await readPastCache<ClassState>(store, past, 'state', CACHE_VERSION)) ??
+    (await foldClassLog(deps, await readPast(store, past, 'log')));
+  PAST_STATES.set(store, new Map([...known.set(key, state)].slice(-PASTS_KEPT)));
+  return { ...NO_LOG, state };
 }
 
 async function continued(deps: ReadingDeps, from: StoredLog, tail: StoredChunk): Promise<StoredLog> {

@@ -4,11 +4,8 @@ import { cleanup, render } from '../../support/render.ts';
 
 afterEach(cleanup);
 
-test('the warning that homework needs a server moves from a card to the dialog over it, and back', async () => {
-  const card = render(LaptopNote);
-  const dialog = render(LaptopNote);
-  const warns = ({ container }) => container.textContent.includes('Homework needs a server');
-  await expect.poll(() => [card, dialog].map(warns)).toEqual([false, true]);
-  dialog.unmount();
-  await expect.poll(() => warns(card)).toBe(true);
+test('the warning that homework needs a server comes only before a real class’s first homework', () => {
+  const views = [{ assignments: [] }, { assignments: [{ assignment: 1 }] }, { assignments: [], rehearsal: 'on' }];
+  const warns = (view) => render(LaptopNote, { view }).container.textContent.includes('Homework needs a server');
+  expect(views.map(warns)).toEqual([true, false, false]);
 });
