@@ -9,7 +9,6 @@ import { trimClassState } from '#shared/class/whole/class.ts';
 import { classStream, digestsStream, pastStream, rosterStream } from '#shared/host/base/stream-names.ts';
 import { readCache } from '#shared/host/class/base/caches.ts';
 import { packToLines } from '#shared/host/class/base/packed-text.ts';
-import type { StoredPersonalData } from '#shared/host/class/people/personal-data.ts';
 import { streamsUsedBy } from '#shared/host/class/whole/removal.ts';
 import { CACHE_VERSION, foldClassLog } from '#shared/host/class/whole/snapshots.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
@@ -29,15 +28,13 @@ async function streamsOf({ store, code, words }: PlayedPast): Promise<Streams> {
   const linesOf = async (stream: string) => (await store.read(stream)).flatMap(({ lines }) => lines);
   const log = await linesOf(classStream(code));
   const state = trimClassState(await foldClassLog(deps, log));
-  const people: StoredPersonalData = {
-    names: await store.names(classStream(code)),
-    roster: await store.names(rosterStream(code)),
-  };
+  const rowsOf = async (stream: string) => [...(await store.names(stream))].map((row) => JSON.stringify(row));
   const parts = new Map([
     ['words', [JSON.stringify(words)]],
     ['log', log],
     ['state', cacheLines(state)],
-    ['people', packToLines(people)],
+    ['names', await rowsOf(classStream(code))],
+    ['roster', await rowsOf(rosterStream(code))],
   ]);
   for (let sitting = 1; sitting < state.sitting; sitting += 1) {
     const digests = await readCache<object>(store, digestsStream(code, sitting), CACHE_VERSION);

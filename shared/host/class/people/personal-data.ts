@@ -19,7 +19,6 @@ import { registerFromRows, rowsOfRegister } from '#shared/class/people/records/s
 import { isNamesake, uniqueName } from '#shared/engine/room/names.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
 import type { Store } from '../../base/store.ts';
-import { unpackFromLines } from '../base/packed-text.ts';
 import { readPast } from '../base/past.ts';
 import { classStream, rosterStream } from '../../base/stream-names.ts';
 import type { ClassPresence } from '../base/presence.ts';
@@ -69,7 +68,9 @@ export async function readPersonalData(
 
 /** Each class gets its own copy of the names and records of its past, so that it can change and erase them. */
 export async function personalDataOfPast(store: Store, past: ClassPast): Promise<StoredPersonalData> {
-  return unpackFromLines(await readPast(store, past, 'people')) as StoredPersonalData;
+  const rowsOf = async (part: string) =>
+    new Map((await readPast(store, past, part)).map((line) => JSON.parse(line) as [string, string]));
+  return { names: await rowsOf('names'), roster: await rowsOf('roster') };
 }
 
 export async function storePersonalData(store: Store, code: string, data: StoredPersonalData): Promise<void> {
