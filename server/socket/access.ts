@@ -174,6 +174,7 @@ const REQUESTS: Table<Requests> = {
   ticketAnswers: ({ cell }) => ({ ...RUN_MEETING_ACCESS, students: cell ? [cell.student] : [] }),
   shortlist: ({ moment }) => (moment === undefined ? RUN_MEETING_ACCESS : { ...READ, game: moment.session }),
   recap: READ,
+  gameResults: READ,
   lead: ({ room, cursor }, sender) =>
     room === undefined && sender !== null ? { ...RUN_MEETING_ACCESS, game: cursor?.session } : 'room',
   debrief: ({ room }, sender) => (room === undefined && sender?.subscriber.teacher ? RUN_MEETING_ACCESS : 'room'),

@@ -2,7 +2,7 @@
 import type { RecordId } from '../class/base/people.ts';
 import type { Section } from '../class/base/sections.ts';
 import type { Chronicle } from '../class/recap/types.ts';
-import type { GameDigest } from '../class/recap/game-digest.ts';
+import type { GameResult, GameDigest } from '../class/recap/game-digest.ts';
 import type { TaughtStep } from '../class/recap/taught-steps.ts';
 import type { WorthShowing } from '../class/recap/worth-showing.ts';
 import type { ClassGameEntry } from '../class/meetings/rooms/types.ts';
@@ -39,4 +39,11 @@ export interface RecapView extends Pick<Chronicle, 'hints'> {
   readonly moments: readonly RecapMoment[];
   /** The students who appear in it. Those who were deleted, or whom the reader may not see, appear nowhere. */
   readonly names: Readonly<Record<RecordId, string | null>>;
+}
+
+export interface GameResultsView {
+  /** By the meeting's number, how many of its games ended each way. */
+  readonly meetings: Readonly<Record<number, Readonly<Record<GameResult, number>>>>;
+  /** Some games have yet to be judged. Each request judges more. */
+  readonly partial?: true;
 }

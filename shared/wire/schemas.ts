@@ -426,6 +426,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     /** The moments that the current discussion could be about, or else the question that a debrief would ask on `moment`. */
     shortlist: v.strictObject({ moment: v.exactOptional(momentSchema) }),
     /** The recap of one of a meeting's sittings: by default, the latest. */
+    gameResults: v.strictObject({}),
     recap: v.strictObject({ meeting: number, sitting: v.exactOptional(number) }),
     deleteSession: v.strictObject({ session: sessionIdSchema }),
     /** The presenter's position in the debrief, for the whole class or for this room. Null: nobody presents any more. */

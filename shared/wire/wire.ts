@@ -42,7 +42,7 @@ import type { ColumnId } from '../class/base/columns.ts';
 import type { MeetingView } from './meeting-view.ts';
 import type { Standings } from '../class/evidence/standing.ts';
 import type { SheetView } from '../class/marks/progress-sheets-part.ts';
-import type { RecapView } from './recap-view.ts';
+import type { GameResultsView, RecapView } from './recap-view.ts';
 
 /**
  * Sent in the handshake as `auth.version`. A server refuses a version outside its range with `old-version`. Keep every change
@@ -233,6 +233,7 @@ interface Data {
   readonly showReason: object;
   readonly ticketAnswers: TicketGrid & { readonly asked?: AskedQuestion | null };
   readonly recap: { readonly recap: RecapView };
+  readonly gameResults: GameResultsView;
   readonly shortlist: { readonly moments: readonly ShortlistEntry[] };
   /** `worksheets` is present for puzzles and generated questions, which have no attempts. */
   readonly results: { readonly attempts: readonly AttemptView[]; readonly worksheets?: readonly WorksheetResult[] };

@@ -7,7 +7,7 @@
   import { m } from '#messages';
   import Choice from '../../ui/parts/Choice.svelte';
   import PersonName from '../../game/room/PersonName.svelte';
-  import GridHeadings from '../evidence/grids/GridHeadings.svelte';
+  import GridHeadings from './GridHeadings.svelte';
   import {
     sortGridRows,
     type Cohort,
@@ -48,6 +48,22 @@
   const ONE_SCREEN = 36;
   const namesakes = $derived(grouped(rows, ({ name }) => [plainKey(name ?? '')]));
 
+  /** How far down the page the table begins, and the height of its headings, in pixels. The rows share the rest of the screen. */
+  let top = $state(0);
+  let headings = $state(0);
+
+  function measureTop(box: HTMLElement): () => void {
+    const observer = new ResizeObserver(() => (top = Math.round(box.getBoundingClientRect().top + scrollY)));
+    observer.observe(document.body);
+    observer.observe(box);
+    return () => observer.disconnect();
+  }
+
+  /** A term that is wider than a laptop opens on its latest weeks, while the names and averages stay in view. */
+  function scrollToLatest(box: HTMLElement): void {
+    if (matchMedia('(min-width: 62rem)').matches) box.scrollLeft = box.scrollWidth;
+  }
+
   function sort(next: RowOrder<Row>): void {
     chosenOrder = next;
     chosenPage = 0;
@@ -64,9 +80,17 @@
     onchange={(page: number) => (chosenPage = page)}
   />
 {/if}
-<div class="scrolls" style:--rows={rows.length > ONE_SCREEN ? 25 : Math.max(1, rows.length)}>
+<div
+  class="scrolls card"
+  style:--rows={rows.length > ONE_SCREEN ? 24 : Math.max(1, rows.length)}
+  style:--columns={columns.length}
+  style:--top="{top}px"
+  style:--headings="{headings}px"
+  {@attach measureTop}
+  {@attach scrollToLatest}
+>
   <table role="grid" aria-label={label} {@attach attachGridKeys}>
-    <thead>
+    <thead bind:offsetHeight={headings}>
       <GridHeadings {columns} {cohort} {order} onsort={sort} />
     </thead>
     <tbody>
@@ -82,7 +106,7 @@
                   {identifiersOf({ id: null, email: null, username: null, ...row })[0] ?? ''}
                 </span>
               {/if}
-              {#if row.section !== undefined}<bdi class="section small quiet" translate="no">{row.section}</bdi>{/if}
+              {#if row.section !== undefined}<bdi class="small quiet" translate="no">{row.section}</bdi>{/if}
             </button>
           </th>
           {@render cells(row)}
@@ -94,107 +118,113 @@
 
 <style>
   .scrolls {
-    /* The page's header, the tools, the headings and the means take the rest of the height. */
-    --row: clamp(1.125rem, (100vh - 13.75rem) / var(--rows), 2rem);
+    --room: max(100dvh - var(--top) - var(--s-3), 70dvh);
+    --row: clamp(1.125rem, (var(--room) - var(--headings) - 2px) / var(--rows), 2.25rem);
+    --names: 13.5rem;
+    --column: 10.5rem;
+    --pinned-width: var(--names);
+    --gutter: 3.25rem;
     position: relative;
-    justify-self: start;
-    max-width: 100%;
-    max-height: calc(100vh - 2rem);
+    max-height: var(--room);
     /* Keeps the focused cell clear of the headings and the names. */
-    scroll-padding: 6rem 0 0 min(17rem, 38vw);
-    border: 1px solid var(--edge);
-    border-radius: var(--r-control);
-    background: var(--raised);
-  }
-  @media (pointer: coarse), (max-width: 36rem) {
-    .scrolls {
-      --row: calc(var(--touch) + 2px);
-    }
+    scroll-padding: var(--headings) 0 0 var(--pinned-width);
   }
   table {
-    padding: 0 var(--s-2) var(--s-1) 0;
+    width: 100%;
+    min-width: calc(var(--names) + var(--columns) * var(--column));
     border-spacing: 0;
     font-size: min(var(--text-2), 0.75 * var(--row));
     line-height: 1.15;
-    text-align: start;
+    table-layout: fixed;
   }
   thead {
     position: sticky;
     top: 0;
-    z-index: 1;
+    z-index: 2;
   }
-  @media (max-height: 500px) {
-    thead {
-      position: static;
-    }
-  }
-  tbody :global(:where(th, td)) {
-    padding: 1px 2px;
-  }
-  table :global(th) {
-    font-weight: 400;
-    text-align: start;
-  }
-  table :global(td) {
-    white-space: nowrap;
-  }
-  table :global(:where(button)) {
-    display: block;
-    width: 100%;
-    min-height: calc(var(--row) - 2px);
-    padding: 0 var(--s-2);
-    border: 0;
-    border-radius: 4px;
-    outline-offset: -3px;
-    background: none;
-    font: inherit;
-    text-align: start;
-    cursor: pointer;
-  }
-  table :global(button:hover) {
-    text-decoration: underline;
-  }
-  /* Every cell has its number in the same place, and any words after it. */
-  table :global(.figure) {
-    display: inline-block;
-    min-width: 1.9em;
-  }
-  table :global(.low) {
-    border-radius: 4px;
-    background: var(--away-soft);
-    box-shadow: inset 3px 0 var(--away);
-    color: var(--away);
-    font-weight: 700;
-  }
-  table :global(.remark) {
-    font-size: min(1em, var(--text-1));
-  }
-  tbody tr {
+  table :global(tr) {
     background: var(--raised);
   }
   tbody tr:hover,
   tbody tr:focus-within {
     background: var(--sunk);
   }
-  tbody th {
+  table :global(th) {
+    font-weight: 400;
+    text-align: start;
+  }
+  table :global(th:first-child) {
     position: sticky;
     left: 0;
+    z-index: 1;
+    width: var(--names);
     background: inherit;
   }
-  tbody th button {
+  tbody :global(:where(th, td)) {
+    padding: 0;
+    box-shadow: inset 0 -1px var(--paper);
+  }
+  tbody :global(:where(button, td > div)) {
     display: flex;
+    align-items: center;
+    width: 100%;
+    min-height: var(--row);
+    padding: 0 var(--s-3);
+    border: 0;
+    outline-offset: -3px;
+    background: none;
+    font: inherit;
+    text-align: start;
+  }
+  tbody :global(button) {
+    cursor: pointer;
+  }
+  tbody :global(button:hover) {
+    text-decoration: underline;
+  }
+  tbody th button {
     flex-wrap: wrap;
     align-content: center;
     align-items: baseline;
+    justify-content: space-between;
     gap: 0 var(--s-2);
-    width: max-content;
-    min-width: 100%;
-    max-width: min(17rem, 38vw);
     overflow-wrap: anywhere;
   }
-  @media not all and (max-width: 36rem) {
-    .section {
-      margin-inline-start: auto;
+  @media (min-width: 62rem) {
+    .scrolls {
+      --pinned-width: calc(var(--names) + var(--column));
+    }
+    table :global(tr > :nth-child(2)) {
+      position: sticky;
+      left: var(--names);
+      z-index: 1;
+      border-right: 1px solid var(--edge);
+      background: inherit;
+    }
+  }
+  @media (pointer: coarse), (max-width: 36rem) {
+    .scrolls {
+      --row: var(--touch);
+      --room: calc(100dvh - 2rem);
+    }
+  }
+  @media (max-width: 36rem) {
+    .scrolls {
+      --names: 6.5rem;
+      --column: 7.5rem;
+      --gutter: 2.9rem;
+      scroll-snap-type: x proximity;
+    }
+    thead :global(th) {
+      scroll-snap-align: start;
+    }
+    tbody :global(:where(button, td > div)) {
+      padding-inline: var(--s-2) var(--s-1);
+    }
+  }
+  @media (max-height: 500px) {
+    thead {
+      position: static;
     }
   }
 </style>

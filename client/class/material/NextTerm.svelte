@@ -12,17 +12,15 @@
   import NewClassDialog from './NewClassDialog.svelte';
   import { fetchMaterial } from './transfer.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
-  import { expiryWords } from '../base/expiry-words.ts';
 
   let { model, view }: DashboardProps = $props();
 
-  const uid = $props.id();
   const personal = $derived(view.assignments.filter(({ records }) => records !== undefined).length);
   let copied = $state.raw<ClassFile | null>(null);
   let stage = $state<'idle' | 'busy' | 'saved'>('idle');
   let error = $state.raw<(() => string) | null>(null);
 
-  export async function take(to: 'class' | 'file'): Promise<void> {
+  async function take(to: 'class' | 'file'): Promise<void> {
     if (stage === 'busy') return;
     stage = 'busy';
     error = null;
@@ -47,27 +45,26 @@
   }
 </script>
 
-<section class="card pad-4 stack-2" aria-labelledby={uid}>
-  <h2 class="heading-4" id={uid}>{m.material_heading()}</h2>
-  <p class="readable">
-    {m.material_words()}{sentenceGap()}{#if personal > 0}{m.material_personal({ count: personal })}{/if}
+<p class="readable">
+  {m.material_words()}{sentenceGap()}{#if personal > 0}{m.material_personal({ count: personal })}{/if}
+</p>
+<div class="wrap-2">
+  <button class="button" aria-disabled={stage === 'busy'} onclick={() => void take('class')}>
+    {m.material_copy()}
+  </button>
+  <button class="button" aria-disabled={stage === 'busy'} onclick={() => void take('file')}>
+    {m.material_save()}
+  </button>
+  <LoadClassButton />
+</div>
+<p class="no-gap" role="status">
+  {#if stage === 'busy'}{m.keep_coming()}{:else if stage === 'saved'}{m.plan_file_saved()}{/if}
+</p>
+{#if error !== null}
+  <p class="fault-text" role="alert" {@attach (note: HTMLElement) => note.scrollIntoView({ block: 'nearest' })}>
+    {error()}
   </p>
-  <p class="readable muted">{expiryWords(view.keeping)}</p>
-  <div class="wrap-2">
-    <button class="button" aria-disabled={stage === 'busy'} onclick={() => void take('file')}>
-      {m.material_save()}
-    </button>
-    <LoadClassButton />
-  </div>
-  <p class="no-gap" role="status">
-    {#if stage === 'busy'}{m.keep_coming()}{:else if stage === 'saved'}{m.plan_file_saved()}{/if}
-  </p>
-  {#if error !== null}
-    <p class="fault-text" role="alert" {@attach (note: HTMLElement) => note.scrollIntoView({ block: 'nearest' })}>
-      {error()}
-    </p>
-  {/if}
-</section>
+{/if}
 {#if copied !== null}
   <NewClassDialog title={m.material_copy()} file={copied} from={view.code} onclose={() => (copied = null)} />
 {/if}

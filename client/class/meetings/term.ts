@@ -1,5 +1,5 @@
 /** The term as the Meetings tab shows it: where each section stands, and which homework follows which meeting. */
-import { cellOf, type Gradebook } from '#shared/class/marks/gradebook.ts';
+import { homeworkStatusOf, type Gradebook, type HomeworkStatus } from '#shared/class/marks/gradebook.ts';
 import { homeworkColumnId } from '#shared/class/base/columns.ts';
 import type { ClassCommand } from '#shared/class/whole/types.ts';
 import type { MeetingKey, MeetingSummary } from '#shared/class/meetings/meeting.ts';
@@ -49,6 +49,30 @@ export function sectionsToMeet(view: DashboardView, meeting = view.meeting): rea
   );
 }
 
+/** The number of the latest meeting that any section has begun. Zero before the first. */
+export function latestMeeting(view: DashboardView): number {
+  return Math.max(0, ...sittingsSoFar(view).flatMap(({ held, meeting }) => (held ? meeting : [])));
+}
+
+export interface NextMeeting {
+  readonly meeting: number;
+  readonly isLive: boolean;
+  /** The reader's sections that are holding it, or are due to. Null stands for the whole class. */
+  readonly sections: readonly (Section | null)[];
+}
+
+/** The meeting that is on for the reader's sections, or else the earliest that one of them is due to hold. */
+export function nextMeetingOf(view: DashboardView): NextMeeting {
+  const groups = meetingSections(view);
+  const having = (status: SittingStatus, meeting: number) =>
+    groups.filter((section) => sittingStatusOf(view, { meeting, section }) === status);
+  const live = having('live', view.meeting);
+  if (live.length > 0) return { meeting: view.meeting, isLive: true, sections: live };
+  const sittings = sittingsSoFar(view);
+  const meeting = Math.min(latestMeeting(view) + 1, ...groups.map((section) => meetingDue(sittings, section)));
+  return { meeting, isLive: false, sections: having('due', meeting) };
+}
+
 /** Ends the current sitting. Who meets next is left open. */
 export function endCommand(view: DashboardView): ClassCommand {
   const { meeting, sittings = [] } = view;
@@ -92,20 +116,14 @@ export function usualDeadline(view: DashboardView, key: MeetingKey | null, now: 
   return new Date(deadlineInAWeek(Math.max(now, ...days))).getTime();
 }
 
-/** Counts the assigned students who have begun and finished a homework. `book` must have the whole class. */
-export function homeworkProgressOf(
-  book: Gradebook,
-  assignment: AssignmentView,
-): Record<'count' | 'all' | 'begun', number> | null {
-  const index = book.columns.findIndex(({ id }) => id === homeworkColumnId(assignment.assignment));
+/** `count`: the students who have finished. `begun` includes them. `all` leaves out those who are excused. */
+export type HomeworkProgress = Readonly<Record<'count' | 'all' | 'begun', number>>;
+
+export function homeworkProgressOf(book: Gradebook, { assignment }: AssignmentView): HomeworkProgress | null {
+  const index = book.columns.findIndex(({ id }) => id === homeworkColumnId(assignment));
   if (index === -1) return null;
-  const given = book.rows
-    .filter(({ dropped }) => !dropped)
-    .map((row) => cellOf(book, row, index, 'participation'))
-    .filter(({ state }) => state !== 'unassigned');
-  // A game may be played many times, so its attempts would count a student twice.
-  const begun = given.filter(({ computed }) => computed !== null).length;
-  // A student may finish a worksheet's tasks on several devices, none of which has done them all.
-  const finished = 'task' in assignment ? given.filter(({ computed }) => computed === 100).length : assignment.scored;
-  return { count: Math.min(begun, finished), all: given.length, begun };
+  const statuses = book.rows.filter(({ dropped }) => !dropped).map((row) => homeworkStatusOf(book, row, index));
+  const countOf = (wanted: HomeworkStatus): number => statuses.filter((status) => status === wanted).length;
+  const begun = countOf('done') + countOf('begun');
+  return { count: countOf('done'), begun, all: begun + countOf('not-begun') };
 }

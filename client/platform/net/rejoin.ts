@@ -32,6 +32,7 @@ const REPEATABLE: ReadonlySet<string> = new Set<RequestName | 'sheets'>([
   'discussion',
   'shortlist',
   'recap',
+  'gameResults',
   'puzzleAttempts',
   'marks',
   'standings',

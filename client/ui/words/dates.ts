@@ -11,6 +11,9 @@ export const timeWords = (at: number): string =>
 export const dayWords = (at: number): string =>
   new Date(at).toLocaleDateString(language.regional, { month: 'short', day: 'numeric' });
 
+export const weekdayWords = (at: number): string =>
+  new Date(at).toLocaleDateString(language.regional, { weekday: 'long', month: 'long', day: 'numeric' });
+
 export const fullDayWords = (at: number): string =>
   new Date(at).toLocaleDateString(language.regional, { dateStyle: 'full' });
 

@@ -20,7 +20,7 @@ function wordsOf(column: GradebookColumn): Readonly<Record<'name' | 'detail' | '
         name: () => m.term_homework({ number: column.assignment }),
         detail: () => homeworkTitle({ ...column, ...column.what }),
         missing: m.book_missing,
-        pending: m.book_pending,
+        pending: m.book_not_begun,
       };
     case 'upload':
       return {
@@ -35,10 +35,10 @@ function wordsOf(column: GradebookColumn): Readonly<Record<'name' | 'detail' | '
 export const columnWords = (column: GradebookColumn): string => wordsOf(column).name();
 export const columnDetail = (column: GradebookColumn): string => wordsOf(column).detail();
 
-/** Like `cellWords`, but a pending cell may also show the mark so far. */
+/** Like `cellWords`, but unfinished homework also shows the mark so far. */
 export function cellWordsInFull(cell: Cell, column: GradebookColumn): string {
   const words = cellWords(cell, column);
-  return cell.state === 'pending' && cell.computed !== null && !column.sealed && cell.adjustment.until !== undefined
+  return cell.state === 'pending' && cell.computed !== null && !column.sealed && column.kind === 'homework'
     ? m.book_so_far({ words, mark: cell.computed })
     : words;
 }
@@ -54,7 +54,8 @@ export function cellWords({ state, grade, computed, adjustment }: Cell, column: 
     case 'pending':
       if (column.sealed && computed !== null) return m.book_withheld({ mark: computed });
       if (adjustment.until !== undefined) return m.book_extended();
-      return computed === null ? wordsOf(column).pending() : m.book_started({ mark: computed });
+      if (computed === null) return wordsOf(column).pending();
+      return column.kind === 'homework' ? m.book_begun() : m.book_started({ mark: computed });
     case 'excused':
       return m.book_excused();
     case 'damaged':

@@ -194,6 +194,9 @@ export function isFlagged({ columns }: Gradebook, row: GradebookRow, index: numb
 
 export const isCounted = ({ leftOut, unmarked }: GradebookColumn): boolean => !leftOut && !unmarked;
 
+/** A mark or an average below this calls for attention. */
+export const LOW_MARK = 50;
+
 /** Whether the student's average is below 50, or their last two dated marks that count are both 0. */
 export function isFallingBehind(book: Gradebook, row: GradebookRow): boolean {
   const { columns, gradeBy } = book;
@@ -204,7 +207,7 @@ export function isFallingBehind(book: Gradebook, row: GradebookRow): boolean {
       return grade === null || date === null || !isCounted(column) ? [] : { date, grade };
     })
     .toSorted((a, b) => b.date - a.date);
-  return (averageOf(book, row, gradeBy) ?? 100) < 50 || (grades[0]?.grade === 0 && grades[1]?.grade === 0);
+  return (averageOf(book, row, gradeBy) ?? 100) < LOW_MARK || (grades[0]?.grade === 0 && grades[1]?.grade === 0);
 }
 
 export function countedColumns(book: Gradebook, kind: MarkKind): readonly number[] {

@@ -1,6 +1,8 @@
 /** A sitting's steps as they really went, each with its result. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import { countedVisit } from '../marks/whose-work/meeting-work.ts';
+import { meetingColumnId } from '../base/columns.ts';
+import { spreadOf } from '../marks/spread.ts';
 import { heldSittings } from '../marks/meeting-column.ts';
 import type { MeetingStep } from '../meetings/agenda/agenda.ts';
 import type { VoteTally } from '../meetings/discussion/discussion.ts';
@@ -23,7 +25,7 @@ export type StepResult =
   | { readonly of: 'puzzle'; readonly puzzle: string; readonly solved: Share }
   /** The right votes on the questions with these numbers, in each round that had any votes. */
   | { readonly of: 'votes'; readonly numbers: readonly number[]; readonly rounds: readonly Share[] }
-  | { readonly of: 'ticket'; readonly mean: number };
+  | { readonly of: 'ticket'; readonly mean: number; readonly count: number };
 
 export interface TaughtStep extends Pick<MeetingStep, 'kind' | 'title'> {
   /** In milliseconds since 1970. */
@@ -101,6 +103,7 @@ function votesResult(state: RecapState, sitting: number, id: string): StepResult
   return held.length === 0 ? undefined : { of: 'votes', numbers: asked.map(({ number }) => number), rounds: held };
 }
 
+/** Counts as the gradebook's column does: with overrides, and without those who are excused or have left the roster. */
 function ticketResult(
   protocols: Outlined,
   state: RecapState,
@@ -108,7 +111,13 @@ function ticketResult(
   students: readonly StudentRecord[],
 ): StepResult | undefined {
   const held = heldSittings(protocols, state).filter(({ number }) => number === sitting);
-  const marks = students.flatMap((record) => countedVisit(state, held, record)?.marks ?? []);
-  const given = marks.flatMap(({ understanding, ungraded }) => (ungraded ? [] : understanding));
-  return given.length === 0 ? undefined : { of: 'ticket', mean: sum(given) / given.length };
+  const given = students.flatMap((record) => {
+    const visit = countedVisit(state, held, record);
+    const isDropped = record.listed === null && record.parts[0].entry !== undefined;
+    if (!visit?.marks || isDropped) return [];
+    const { excused, understanding } = record.adjustments[meetingColumnId(visit.sitting.meeting)] ?? {};
+    return excused ? [] : (understanding ?? (visit.marks.ungraded ? [] : visit.marks.understanding));
+  });
+  const { mean, count } = spreadOf(given);
+  return mean === null ? undefined : { of: 'ticket', mean, count };
 }

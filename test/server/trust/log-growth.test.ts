@@ -471,6 +471,7 @@ describe('in a class', () => {
       discussion: null,
       shortlist: null,
       recap: null,
+      gameResults: null,
       reason: null,
       showReason: null,
       ticketAnswers: null,

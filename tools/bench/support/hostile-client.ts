@@ -152,6 +152,7 @@ const teaching: Trade = async (client, socket) => {
   const { links } = await ask('links', {});
   await ask('markHistory', { record: 'r1', column: 'meeting_1' });
   for (const name of ['meeting', 'recap'] as const) await ask(name, { meeting: 1 });
+  await ask('gameResults', {});
   await ask('team', { command: { type: 'invite', token: newToken(), name: 'Tam', role: 'marker', sections: null } });
   await ask('uploads', { command: { type: 'add', title: 'Lab', marks: [{ record: 'r1', mark: 80 }] } });
   await ask('teach', { id: newToken(), command: { type: 'go', from: 1, to: 2 } });

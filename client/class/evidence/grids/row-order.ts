@@ -1,5 +1,6 @@
 /** The order of the gradebook's rows on the screen. Exported files keep the roster's order. */
 import type { GradebookRow } from '#shared/class/marks/gradebook.ts';
+import type { Spread } from '#shared/class/marks/spread.ts';
 import { byFamilyName, byName } from '../../base/by-name.ts';
 
 export type GridRow = Pick<GradebookRow, 'record' | 'name'> & Partial<GradebookRow>;
@@ -9,7 +10,10 @@ export interface GridColumn<Row = GradebookRow> {
   readonly name: string;
   /** What the column sorts by. Null is a blank. */
   readonly value: (row: Row) => number | null;
-  /** Takes the place of the column's mean. */
+  /** By default, the spread of all the values. */
+  readonly spread?: (rows: readonly Row[]) => Spread;
+  readonly isMeeting?: boolean;
+  /** Takes the place of the column's spread. */
   readonly summary?: (rows: readonly Row[]) => string;
   /** For a heading that opens its column: a second line, what is unusual about its marks, and what a press does. */
   readonly detail?: string;
@@ -17,7 +21,7 @@ export interface GridColumn<Row = GradebookRow> {
   readonly open?: () => void;
 }
 
-/** The students whose means appear at the top of a grid. A search doesn't change them. */
+/** The students whose spreads appear at the top of a grid. A search doesn't change them. */
 export interface Cohort<Row = GradebookRow> {
   readonly label: string;
   readonly rows: readonly Row[];

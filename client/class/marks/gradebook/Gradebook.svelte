@@ -1,36 +1,37 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
   import {
-    averageOf,
-    cellOf,
-    isFlagged,
-    isFallingBehind,
     columnTraits,
-    type Gradebook,
+    isFallingBehind,
     type GradebookColumn,
     type GradebookRow,
   } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
-  import type { DashboardProps } from '../../base/class-model.svelte.ts';
-  import type { DashboardAddress } from '../../base/dashboard-address.ts';
   import { m } from '#messages';
   import Choice from '#client/ui/parts/Choice.svelte';
-  import { markKindWords } from '#client/ui/words/marks.ts';
-  import { fitsSearch } from '../../people/search.ts';
-  import UploadDialog from '../uploads/UploadDialog.svelte';
-  import OpenCell, { type CellSnapshot } from './OpenCell.svelte';
-  import OpenColumn from './OpenColumn.svelte';
-  import ExportDialog from '../exports/ExportDialog.svelte';
-  import { watchGradebook } from '../watch-gradebook.svelte.ts';
-  import MarkCell from './MarkCell.svelte';
-  import MarksGrid from '../MarksGrid.svelte';
-  import type { GridColumn } from '../../evidence/grids/row-order.ts';
-  import { columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
-  import SectionFilter from '../../people/sections/SectionFilter.svelte';
-  import { inSection } from '../../people/sections/sections.ts';
-  import { runningColumn, withoutEarlyZeros } from '../../meetings/running-meeting.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
   import TickBox from '#client/ui/parts/TickBox.svelte';
+  import { markKindWords } from '#client/ui/words/marks.ts';
+  import type { DashboardProps } from '../../base/class-model.svelte.ts';
+  import type { DashboardAddress } from '../../base/dashboard-address.ts';
+  import { hidden } from '../../base/hidden.svelte.ts';
+  import MoreMenu from '../../base/parts/MoreMenu.svelte';
+  import NamesSwitch from '../../base/parts/NamesSwitch.svelte';
+  import OutcomesSwitch from '../../meetings/rooms/OutcomesSwitch.svelte';
+  import { runningColumn, withoutEarlyZeros } from '../../meetings/running-meeting.ts';
+  import { fitsSearch } from '../../people/search.ts';
+  import SectionFilter from '../../people/sections/SectionFilter.svelte';
+  import { inSection } from '../../people/sections/sections.ts';
+  import { withNamesHidden } from '../../people/student-names.ts';
+  import ExportDialog from '../exports/ExportDialog.svelte';
+  import HiddenResults from '../HiddenResults.svelte';
+  import UploadDialog from '../uploads/UploadDialog.svelte';
+  import { watchGradebook } from '../watch-gradebook.svelte.ts';
+  import { inTermOrder } from './grid-columns.ts';
+  import NoMarks from './NoMarks.svelte';
+  import OpenCell, { type CellSnapshot } from './OpenCell.svelte';
+  import OpenColumn from './OpenColumn.svelte';
+  import TermMarks from './TermMarks.svelte';
 
   let { model, view, address }: DashboardProps & { address: DashboardAddress } = $props();
 
@@ -38,169 +39,130 @@
 
   const fetched = watchGradebook(() => ({ model, view }));
 
-  let root = $state<HTMLElement>();
   let section = $state<string | null>(null);
   let filter = $state('');
   let showsBehind = $state(false);
   let lookedAt = $state<MarkKind | null>(null);
   let pressed = $state.raw<CellSnapshot | null>(null);
-  let isExporting = $state(false);
-  let isUploading = $state(false);
+  let dialog = $state<'export' | 'upload' | null>(null);
 
   const stored = $derived(fetched.answer?.gradebook ?? null);
   /** `view` is untracked, so only a new gradebook redraws the table. One is fetched whenever a step or a mark changes. */
-  const book = $derived(stored && untrack(() => withoutEarlyZeros(stored, view)));
-  const gradeBy = $derived(stored?.gradeBy ?? view.marking.gradeBy);
-  const kind = $derived(lookedAt ?? gradeBy);
-  /** The marks whose averages are shown: the one that counts, and the one being viewed if it differs. */
-  const averaged = $derived([...new Set([gradeBy, kind])]);
+  const named = $derived(stored && untrack(() => withoutEarlyZeros(stored, view)));
+  const book = $derived(named && { ...named, rows: withNamesHidden(named.rows) });
+  const columns = $derived(stored ? untrack(() => inTermOrder(stored.columns, view)) : []);
+  const kind = $derived(lookedAt ?? stored?.gradeBy ?? view.marking.gradeBy);
   const running = $derived(stored?.columns[runningColumn(stored, view)]?.id);
-  const opened = $derived(book?.columns.find(({ id }) => id === address.column));
-  const openedId = $derived(opened?.id);
+  const opened = $derived(columns.find(({ id }) => id === address.column));
   const everyone = $derived(book?.rows ?? []);
-  const hasMarks = $derived(everyone.length > 0 && book?.columns.length !== 0);
-  const cohort = $derived.by(() => {
-    const sections = section ?? view.you?.sections?.join(m.list_comma());
-    return {
-      label: sections ? m.book_mean_of({ sections }) : m.book_mean(),
-      rows: inSection(everyone, section).filter(({ dropped }) => !dropped),
-    };
-  });
+  const hasMarks = $derived(everyone.length > 0 && columns.length > 0);
+  const showsMarks = $derived(hasMarks && !hidden.outcomes);
+  const cohortName = $derived(section ?? view.you?.sections?.join(m.list_comma()) ?? m.section_whole());
+  const cohort = $derived({ label: cohortName, rows: inSection(everyone, section).filter(({ dropped }) => !dropped) });
   const behind = $derived(cohort.rows.filter((row) => book !== null && isFallingBehind(book, row)));
   const rows = $derived(
     (showsBehind ? behind : inSection(everyone, section)).filter((row) => filter === '' || fitsSearch(row, filter)),
   );
+  const rowsWords = $derived.by(() => {
+    if (showsBehind) return m.book_behind_words();
+    return filter === '' && section === null ? '' : m.book_found({ count: rows.length });
+  });
 
   /** The button that closes a column disappears, so the focus moves to the one that opened it. */
   let lastOpened: string | undefined;
   $effect(() => {
-    const id = openedId;
-    if (id === undefined)
-      untrack(() => root)
-        ?.querySelector<HTMLElement>(`[data-column="${lastOpened ?? ''}"]`)
-        ?.focus();
-    lastOpened = id;
+    if (opened === undefined && lastOpened !== undefined)
+      document.querySelector<HTMLElement>(`[data-column="${lastOpened}"]`)?.focus();
+    lastOpened = opened?.id;
   });
-
-  function termColumns(shown: Gradebook): readonly GridColumn[] {
-    return [
-      ...averaged.map((mark): GridColumn => ({
-        id: mark,
-        name: mark === gradeBy ? m.term_average() : markKindWords(mark),
-        value: (row) => averageOf(shown, row, mark),
-      })),
-      ...shown.columns.map((column, i): GridColumn => ({
-        id: column.id,
-        name: columnWords(column),
-        detail: columnDetail(column),
-        status: columnTraits(column).isLeftOut
-          ? m.book_left_out()
-          : column.id === running
-            ? m.book_still_running()
-            : '',
-        value: (row) => cellOf(shown, row, i, kind).grade,
-        open: () => (address.column = column.id),
-      })),
-    ];
-  }
 
   function openCell(row: GradebookRow, column: GradebookColumn): void {
     pressed = book && { book, row, column };
   }
 
   function showUpload(id: string): void {
-    isUploading = false;
+    dialog = null;
     address.column = id;
   }
-
-  const openStudent = ({ record }: GradebookRow): void => address.showStudents({ student: record });
 </script>
 
-{#if book !== null && opened}
-  {#key opened.id}<OpenColumn {model} {view} {address} {fetched} {book} column={opened} bind:section />{/key}
+{#if named !== null && opened}
+  {#key opened.id}<OpenColumn {model} {view} {address} {fetched} book={named} column={opened} bind:section />{/key}
 {:else}
-  <section class="stack-2 one-column" aria-labelledby={uid} bind:this={root}>
-    <div class="tools line-1-2">
-      <h2 class="hidden" id={uid}>{m.term_gradebook()}</h2>
-      {#if book !== null && hasMarks}
-        <input
-          class="select"
-          type="search"
-          dir="auto"
-          aria-label={m.book_find()}
-          placeholder={m.book_find()}
-          bind:value={filter}
-        />
-        <SectionFilter {view} bind:section />
-        {#if showsBehind || behind.length > 0}
-          <TickBox label={m.book_behind({ count: behind.length })} bind:checked={showsBehind} />
+  <section class="stack-2 one-column" aria-labelledby={uid}>
+    <h2 class="hidden" id={uid}>{m.term_gradebook()}</h2>
+    {#if everyone.length > 0}
+      <div class="tools line-2">
+        {#if showsMarks}
+          <input
+            class="select"
+            type="search"
+            dir="auto"
+            aria-label={m.book_find()}
+            placeholder={m.book_find()}
+            bind:value={filter}
+          />
+          <SectionFilter {view} bind:section />
+          <Choice
+            inline
+            legend={m.book_show()}
+            options={MARK_KINDS.map((mark) => [mark, markKindWords(mark)])}
+            value={kind}
+            onchange={(mark: MarkKind) => (lookedAt = mark)}
+          />
+          {#if showsBehind || behind.length > 0}
+            <TickBox label={m.book_behind({ count: behind.length })} bind:checked={showsBehind} />
+          {/if}
         {/if}
-        <Choice
-          inline
-          legend={m.book_show()}
-          options={MARK_KINDS.map((mark) => [mark, markKindWords(mark)])}
-          value={kind}
-          onchange={(mark: MarkKind) => (lookedAt = mark)}
-        />
-        <button class="button" aria-haspopup="dialog" onclick={() => (isExporting = true)}>{m.grades_save()}</button>
-      {/if}
-      {#if everyone.length > 0 && model.may('marker')}
-        <button class="button" aria-haspopup="dialog" onclick={() => (isUploading = true)}>
-          {m.upload_marks()}
-        </button>
-      {/if}
-    </div>
+        <div class="actions line-2">
+          {#if hidden.names && showsMarks}<NamesSwitch />{/if}
+          {#if model.may('marker')}
+            <button class="button" aria-haspopup="dialog" onclick={() => (dialog = 'upload')}>
+              {m.upload_marks()}
+            </button>
+          {/if}
+          {#if hasMarks}
+            <button class="button" aria-haspopup="dialog" onclick={() => (dialog = 'export')}>{m.grades_save()}</button>
+          {/if}
+          {#if showsMarks}
+            <MoreMenu label={m.book_more()}>
+              {#if !hidden.names}<NamesSwitch />{/if}
+              <OutcomesSwitch />
+            </MoreMenu>
+          {/if}
+        </div>
+      </div>
+    {/if}
     <Fault of={fetched.refusal} />
     {#if book === null}
       {#if fetched.refusal === null}<p class="quiet" role="status">{m.keep_coming()}</p>{/if}
     {:else if !hasMarks}
-      <p class="quiet">{everyone.length === 0 ? m.grades_nobody() : m.term_gradebook_empty()}</p>
+      <NoMarks {address} />
+    {:else if hidden.outcomes}
+      <div class="card pad-4"><HiddenResults /></div>
     {:else}
-      {const shown = $derived(book)}
-      <p class="small no-gap" role="status">
-        {showsBehind
-          ? m.book_behind_words()
-          : filter === '' && section === null
-            ? ''
-            : m.book_found({ count: rows.length })}
-      </p>
-      {#if kind === 'understanding' && shown.columns.every((column) => columnTraits(column).isUngraded)}
+      <p class="small no-gap" role="status">{rowsWords}</p>
+      {#if kind === 'understanding' && columns.every((column) => columnTraits(column).isUngraded)}
         <p class="small muted">{m.book_ungraded_why()}</p>
       {/if}
-      <MarksGrid label={m.term_gradebook_table()} {rows} {cohort} columns={termColumns(shown)} onstudent={openStudent}>
-        {#snippet cells(row: GradebookRow)}
-          {#each averaged as mark (mark)}
-            {const average = $derived(averageOf(shown, row, mark))}
-            <td class={['average', { low: (average ?? 100) < 50 }]}><b class="figure">{average ?? '–'}</b></td>
-          {/each}
-          {#each shown.columns as column, i (column.id)}
-            <MarkCell
-              cell={cellOf(shown, row, i, kind)}
-              {column}
-              isFlagged={isFlagged(book, row, i)}
-              onclick={() => openCell(row, column)}
-            />
-          {/each}
-        {/snippet}
-      </MarksGrid>
-      {#if isExporting && stored}
-        <ExportDialog
-          {model}
-          {view}
-          book={stored}
-          bind:section
-          refresh={async () => (await fetched.refresh())?.gradebook ?? null}
-          onclose={() => (isExporting = false)}
-        />
-      {/if}
+      <TermMarks {book} {columns} {rows} {cohort} {kind} {running} {address} oncell={openCell} />
     {/if}
-    {#if isUploading && book !== null}
+    {#if dialog === 'export' && stored !== null}
+      <ExportDialog
+        {model}
+        {view}
+        book={stored}
+        bind:section
+        refresh={async () => (await fetched.refresh())?.gradebook ?? null}
+        onclose={() => (dialog = null)}
+      />
+    {:else if dialog === 'upload' && named !== null}
       <UploadDialog
         {model}
-        {book}
+        book={named}
         refresh={fetched.refresh}
         onsaved={showUpload}
-        onclose={() => (isUploading = false)}
+        onclose={() => (dialog = null)}
       />
     {/if}
     {#if pressed !== null && book !== null}
@@ -210,24 +172,37 @@
 {/if}
 
 <style>
-  @media (pointer: fine) {
-    .tools {
-      --touch: 2.25rem;
-    }
-    /* The tools must fit one line, or a class of usual size no longer fits the screen. */
-    .tools > .button {
-      padding-inline: var(--s-2);
-      font-size: var(--text-1);
-    }
+  .actions {
+    margin-inline-start: auto;
   }
-  td.average {
-    padding-inline: calc(var(--s-2) + 2px) var(--s-3);
+  .actions :global(.square) {
+    border-color: transparent;
+    background: none;
   }
   input[type='search'] {
-    width: 10rem;
+    width: 12rem;
   }
   input::placeholder {
     color: var(--ink-3);
     font-weight: 400;
+  }
+  /* The tools must fit one low line, or a class of usual size no longer fits the screen. */
+  @media (pointer: fine) {
+    .tools {
+      --touch: 2.25rem;
+    }
+  }
+  @media (max-width: 36rem) {
+    input[type='search'] {
+      flex: 1 1 7rem;
+      width: 7rem;
+    }
+    .actions {
+      flex: 1 1 100%;
+    }
+    .actions > :global(.button) {
+      flex: 1 1 auto;
+      padding-inline: var(--s-2);
+    }
   }
 </style>

@@ -1,57 +1,56 @@
 <script lang="ts">
-  import { isCounted, type Cell, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
+  import { isCounted, type Cell, type GradebookColumn, type HomeworkStatus } from '#shared/class/marks/gradebook.ts';
   import { m } from '#messages';
   import { cellWords } from '#client/ui/words/gradebook.ts';
+  import MarkBar from './MarkBar.svelte';
 
-  /** One gradebook cell. Only a mark that counts towards the average is drawn in a box, and a 0 comes with its reason. */
+  /** One gradebook cell. Only a mark that counts towards the average has a bar, and a 0 comes with its reason. */
   interface Props {
     cell: Cell;
     column: GradebookColumn;
+    progress?: HomeworkStatus | null;
     isFlagged?: boolean;
     onclick: () => void;
   }
-  let { cell, column, isFlagged = false, onclick }: Props = $props();
+  let { cell, column, progress = null, isFlagged = false, onclick }: Props = $props();
 
   const { state: status, grade, computed, adjustment } = $derived(cell);
-  const counts = $derived(grade !== null && isCounted(column));
   const isNumber = $derived(status === 'marked' || status === 'overridden');
-  const remarks = $derived(
+  /** Sealed homework shows its hidden mark only once it is finished. */
+  const reason = $derived(
+    status === 'pending' && column.sealed && progress === 'begun' ? m.book_begun() : cellWords(cell, column),
+  );
+  const remark = $derived(
     [
-      !isNumber && cellWords(cell, column),
+      !isNumber && reason,
       status === 'overridden' && (computed === null ? m.book_set() : m.book_was({ mark: computed })),
       isFlagged && m.book_flagged(),
       adjustment.note !== undefined && m.book_has_note(),
-    ].filter(Boolean),
+    ]
+      .filter(Boolean)
+      .join(' · '),
   );
 </script>
 
 <td>
-  <button class={{ counts, zero: counts && grade === 0 }} style:--mark="{grade ?? 0}%" tabindex="-1" {onclick}>
-    {#if counts}<span class="figure">{grade}</span>{:else if isNumber}<span class="figure">({grade})</span>{/if}
-    <span class="remark">{remarks.join(' · ')}</span>
+  <button tabindex="-1" {onclick}>
+    {#if grade !== null && isCounted(column)}
+      <MarkBar mark={grade} {remark} />
+    {:else}
+      <span class={['quiet', { waits: status === 'pending' && progress === 'not-begun' }]}>
+        {#if isNumber}({grade}){/if}
+        <small>{remark}</small>
+      </span>
+    {/if}
   </button>
 </td>
 
 <style>
-  td button {
-    color: var(--ink-3);
+  small {
+    font-size: min(1em, var(--text-1));
   }
-  td button.counts {
-    background: linear-gradient(to right, var(--army-3-soft) var(--mark), var(--paper) 0);
-    color: var(--ink);
-  }
-  td button.zero {
-    background: var(--away-soft);
-    box-shadow: inset 3px 0 var(--away);
+  .waits {
     color: var(--away);
-  }
-  td button.zero .figure {
-    min-width: 0.75em;
-    font-weight: 700;
-  }
-  @media (forced-colors: active) {
-    td button.counts {
-      border: 1px solid;
-    }
+    font-weight: 600;
   }
 </style>

@@ -1,8 +1,11 @@
 /** Sums up a meeting from the gradebook, so that the two tabs can't disagree. */
-import { cellOf, type Cell, type Gradebook } from '#shared/class/marks/gradebook.ts';
+import { cellOf, type Gradebook } from '#shared/class/marks/gradebook.ts';
+import { columnSpread, type Spread } from '#shared/class/marks/spread.ts';
 import type { Sitting } from '#shared/class/base/sections.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import { meetingSections, sittingStatusOf } from '../../meetings/term.ts';
 import { inSection } from '../../people/sections/sections.ts';
-import { attendedMeeting, columnOf, joinedAfter } from '../attendance.ts';
+import { attendedMeeting, columnOf, joinedAfter, recordsPresentAt } from '../attendance.ts';
 
 export interface AttendanceCount {
   readonly count: number;
@@ -21,6 +24,16 @@ export function sittingAttendance(
   return { count: rows.filter(attendedMeeting(book, meeting, here)).length, all: rows.length };
 }
 
+/** Among the reader's sections that have had the meeting to its end. Null if none has. */
+export function meetingAttendance(view: DashboardView, book: Gradebook, meeting: number): AttendanceCount | null {
+  const here = recordsPresentAt(view, meeting);
+  const counts = meetingSections(view)
+    .filter((section) => sittingStatusOf(view, { meeting, section }) === 'held')
+    .map((section) => sittingAttendance(book, { meeting, section }, here));
+  if (counts.length === 0) return null;
+  return counts.reduce((sum, one) => ({ count: sum.count + one.count, all: sum.all + one.all }));
+}
+
 /** Whether this section's absentees are spared the 0 that another section's get, as when its exit ticket was cut short. */
 export function sparesAbsentees(book: Gradebook, { meeting, section }: Sitting): boolean {
   const index = columnOf(book, meeting);
@@ -31,19 +44,9 @@ export function sparesAbsentees(book: Gradebook, { meeting, section }: Sitting):
   return own.some((state) => state === 'ungraded' || state === 'pending') && states(absent).includes('missing');
 }
 
-export interface MeanUnderstanding {
-  readonly mean: number;
-  /** How many students it covers. After a ticket that was cut short, they are only the fastest. */
-  readonly count: number;
-}
-
-/** The mean of those who have an understanding mark, so absences don't lower it. */
-export function understandingAt(book: Gradebook, meeting: number): MeanUnderstanding | null {
+/** The spread of a meeting's understanding marks. Null if nobody has one. */
+export function ticketSpread(book: Gradebook, { meeting, section }: Sitting): Spread | null {
   const index = columnOf(book, meeting);
-  if (index === -1) return null;
-  const marks = enrolled(book)
-    .map((row): Cell => cellOf(book, row, index, 'understanding'))
-    .flatMap(({ state, grade }) => (['marked', 'overridden', 'incomplete'].includes(state) ? (grade ?? []) : []));
-  const count = marks.length;
-  return count === 0 ? null : { mean: Math.round(marks.reduce((sum, mark) => sum + mark) / count), count };
+  const spread = index === -1 ? null : columnSpread(book, index, 'understanding', inSection(book.rows, section));
+  return spread?.count === 0 ? null : spread;
 }

@@ -3,37 +3,45 @@
   import type { Scope } from '#shared/class/base/activities.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { m } from '#messages';
-  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import AssignDialog from '../../homework/assign/AssignDialog.svelte';
   import { proposedPractice } from '../../homework/practice.ts';
+  import { latestMeeting } from '../../meetings/term.ts';
   import { offeredProtocols } from '#client/protocol.ts';
 
-  let { model, view, scope }: DashboardProps & { scope: Scope } = $props();
+  /** Proposes practice on what was to revisit after `scope`, or is now, for the students who still need it. */
+  let { model, view, scope }: DashboardProps & { scope?: Scope } = $props();
 
   const protocols = offeredProtocols();
   let proposed = $state.raw<Practice>([]);
   let said = $state.raw<(() => string) | null>(null);
   let isBusy = $state(false);
 
-  const standings = (forPractice: boolean) => withRetry(() => model.request('standings', { scope, forPractice }));
+  const standings = (of: { scope?: Scope; forPractice: boolean }) => withRetry(() => model.request('standings', of));
+
+  async function proposal(forPractice: boolean): Promise<Practice | Failure> {
+    const then = await standings({ ...(scope && { scope }), forPractice });
+    if (!then.ok) return then;
+    const now = scope && then.week < latestMeeting(view) ? await standings({ forPractice }) : then;
+    return now.ok ? proposedPractice(protocols, then.standings, now.standings) : now;
+  }
 
   /** The class may need practice that only its answers to sealed questions show. */
   async function whyNoPractice(): Promise<() => string> {
-    const all = await standings(false);
-    const isSealed = all.ok && proposedPractice(protocols, all.standings).length > 0;
-    return isSealed ? m.keys_no_practice : m.quiz_revisit_nothing;
+    const all = await proposal(false);
+    return 'ok' in all || all.length === 0 ? m.quiz_revisit_nothing : m.keys_no_practice;
   }
 
   async function open(): Promise<void> {
     if (isBusy) return;
     isBusy = true;
     said = null;
-    const reply = await standings(true);
+    const found = await proposal(true);
     isBusy = false;
-    proposed = reply.ok ? proposedPractice(protocols, reply.standings) : [];
-    if (!reply.ok) said = () => refusalWords(reply);
-    else if (proposed.length === 0) said = await whyNoPractice();
+    if ('ok' in found) said = () => refusalWords(found);
+    else if (found.length === 0) said = await whyNoPractice();
+    else proposed = found;
   }
 
   function close(isAssigned: boolean): void {
@@ -47,9 +55,9 @@
     <button class="button" aria-haspopup="dialog" aria-busy={isBusy} onclick={() => void open()}>
       {m.diagnosis_assign()}
     </button>
-    <span role="status">{said?.() ?? ''}</span>
+    <span class="no-gap" role="status">{said?.() ?? ''}</span>
   </p>
 {/if}
 {#if proposed.length > 0}
-  <AssignDialog {model} {view} {proposed} meeting={'meeting' in scope ? scope.meeting : undefined} onclose={close} />
+  <AssignDialog {model} {view} {proposed} meeting={latestMeeting(view) || undefined} onclose={close} />
 {/if}

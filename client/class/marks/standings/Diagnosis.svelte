@@ -3,6 +3,8 @@
   import type { Scope } from '#shared/class/base/activities.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { m } from '#messages';
+  import { hidden } from '../../base/hidden.svelte.ts';
+  import HiddenResults from '../HiddenResults.svelte';
   import AssignPractice from './AssignPractice.svelte';
   import { offeredProtocols } from '#client/protocol.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
@@ -22,7 +24,9 @@
 <section class="card stack-2 pad-4" aria-labelledby={uid}>
   <h2 class="heading-4" id={uid}>{m.diagnosis_heading({ title })}</h2>
   <Fault of={fetched.refusal} />
-  {#if needs === null}
+  {#if hidden.outcomes}
+    <HiddenResults />
+  {:else if needs === null}
     {#if fetched.refusal === null}<p class="muted">{m.keep_coming()}</p>{/if}
   {:else if needs.length === 0}
     <p class="muted">{m.quiz_revisit_nothing()}</p>

@@ -52,5 +52,5 @@ export function stepResultWords(result: StepResult, isSmall: boolean): readonly 
     isSmall ? `${count}/${all}` : m.meetings_mean({ mean: Math.round((100 * count) / all) });
   if (result.of === 'puzzle') return [`${result.solved.count}/${result.solved.all}`, m.recap_solved()];
   if (result.of === 'votes') return [result.rounds.map(share).join(' → '), m.recap_right()];
-  return [m.meetings_mean({ mean: Math.round(result.mean) }), m.recap_mean()];
+  return [String(result.mean), m.recap_mean(result)];
 }

@@ -7,7 +7,7 @@ import { standingsOfWork } from '#shared/class/evidence/standing.ts';
 import type { RecapState } from '#shared/class/recap/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';
-import { digestOfGame, type GameDigest } from '#shared/class/recap/game-digest.ts';
+import { digestOfGame, type GameDigest, type GameResult } from '#shared/class/recap/game-digest.ts';
 import {
   conceptsToShow,
   gamesToSearch,
@@ -46,6 +46,10 @@ interface Digests {
 
 const NO_DIGESTS: Digests = { games: new Map(), moments: [] };
 
+type Results = ReadonlyMap<string, GameResult>;
+
+const resultsIn = ({ games }: Digests): Results => new Map([...games].map(([id, { result }]) => [id, result]));
+
 export class Recaps {
   readonly #log: ClassLog<RecapState>;
   readonly #marker: GameMarker;
@@ -55,6 +59,8 @@ export class Recaps {
   readonly #inTurn = oneAtATime();
   /** The current sitting's digests, which aren't stored while games are added to them. */
   #current = NO_DIGESTS;
+  /** By session, for each sitting that has ended and been asked about. */
+  readonly #results = new Map<number, Results>();
 
   constructor(log: ClassLog<RecapState>, marker: GameMarker, cacheVersion: string, deps: ClassDeps) {
     this.#log = log;
@@ -72,6 +78,30 @@ export class Recaps {
     const games = new Map([...all.games].filter(([session]) => seesGame(session)));
     const moments = games.size === all.games.size ? all.moments : await this.#momentsIn(sitting, games);
     return { state: await this.#log.archive.recall({ meeting: sitting }), games, moments };
+  }
+
+  /**
+   * How these sittings' games ended. After an upgrade no digests are stored, and judging a whole term would take minutes, so it
+   * stops at the second sitting that needs judging. `sessions` are by sitting.
+   */
+  async results(sessions: ReadonlyMap<number, readonly string[]>): Promise<ReadonlyMap<number, Results>> {
+    const found = new Map<number, Results>();
+    let hasJudged = false;
+    for (const [sitting, own] of sessions) {
+      const isOver = sitting < this.#log.state.sitting;
+      const known = isOver ? (this.#results.get(sitting) ?? (await this.#storedResults(sitting, own))) : null;
+      if (known === null && hasJudged) break;
+      const results = known ?? resultsIn(await this.#digestsOf(sitting));
+      hasJudged ||= known === null && isOver;
+      if (isOver) this.#results.set(sitting, results);
+      found.set(sitting, results);
+    }
+    return found;
+  }
+
+  async #storedResults(sitting: number, sessions: readonly string[]): Promise<Results | null> {
+    const stored = await this.#read(sitting);
+    return stored !== null && sessions.every((session) => stored.games.has(session)) ? resultsIn(stored) : null;
   }
 
   /** Stores the digests of a sitting that has just ended, while its verdicts are still in memory. */

@@ -11,6 +11,8 @@
   import { positionWords, teacherName } from '#client/class/people/team/team-words.ts';
   import TeamCard from '#client/class/people/team/TeamCard.svelte';
   import NameField from '#client/class/base/parts/NameField.svelte';
+  import NextTerm from '#client/class/material/NextTerm.svelte';
+  import ClassLessons from '#client/class/meetings/lessons/ClassLessons.svelte';
   import DeleteClass from './DeleteClass.svelte';
   import OwnAccount from '#client/class/people/access/OwnAccount.svelte';
   import OwnLink from '#client/class/people/access/OwnLink.svelte';
@@ -55,6 +57,8 @@
     onchange={(mark: MarkKind) => void model.teach({ type: 'grade-by', mark })}
   />
 {/snippet}
+{#snippet lessons()}<ClassLessons {model} {view} />{/snippet}
+{#snippet nextTerm()}<NextTerm {model} {view} />{/snippet}
 {#snippet link()}<OwnLink {credential} {view} {model} {oncredential} />{/snippet}
 {#snippet account()}<OwnAccount {model} {credential} />{/snippet}
 {#snippet team()}<TeamCard {model} {view} />{/snippet}
@@ -72,7 +76,11 @@
     {@render part(m.dashboard_access(), link)}
     {@render part(m.team_heading(), team)}
   {/if}
-  {#if model.may('co-instructor')}{@render part(m.keep_long_heading(), retention)}{/if}
+  {#if model.may('co-instructor')}
+    {@render part(m.dashboard_lesson_own(), lessons)}
+    {#if view.rehearsal === undefined}{@render part(m.material_heading(), nextTerm)}{/if}
+    {@render part(m.keep_long_heading(), retention)}
+  {/if}
   {#if owns}{@render part(m.delete_class_heading(), deletion)}{/if}
 </div>
 

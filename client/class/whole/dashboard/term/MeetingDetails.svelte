@@ -27,6 +27,8 @@
   import PastPuzzle from '#client/class/recap/timeline/PastPuzzle.svelte';
   import TaughtAgendas from '#client/class/meetings/agenda/TaughtAgendas.svelte';
   import { byName } from '#client/class/base/by-name.ts';
+  import { hidden } from '#client/class/base/hidden.svelte.ts';
+  import { shownName } from '#client/class/people/student-names.ts';
   import LastMeeting from '#client/class/marks/standings/LastMeeting.svelte';
   import { withoutDebriefs } from '#shared/class/meetings/agenda/agenda.ts';
 
@@ -41,8 +43,10 @@
   const watched = untrack(() => watchMeeting(model, () => view, key, { withResults: true }));
   const { meeting, isCurrent, isRemoved } = $derived(watched);
   const { answer, refusal } = $derived(watched.fetched);
-  const students = $derived(answer?.meeting.students?.toSorted(byName) ?? []);
-  const puzzles = $derived(new Set(students.flatMap((one) => Object.keys(one.puzzles))));
+  const students = $derived(
+    (answer?.meeting.students ?? []).toSorted(byName).map((one) => ({ ...one, name: shownName(one) })),
+  );
+  const puzzles = $derived(new Set(hidden.outcomes ? [] : students.flatMap((one) => Object.keys(one.puzzles))));
   const mayEdit = $derived(model.may('co-instructor'));
 
   const lastBegun = $derived(view.meetings.findLastIndex(({ began }) => began !== null) + 1);
@@ -169,7 +173,7 @@
         {#if mayEdit}<PastSittings {model} {view} meeting={number} />{/if}
         {#if puzzles.size > 0}<h2 class="heading-5">{m.meetings_puzzles()}</h2>{/if}
         {#each puzzles as puzzle (puzzle)}<PastPuzzle {puzzle} {students} />{/each}
-        {#if votes.length > 0}
+        {#if votes.length > 0 && !hidden.outcomes}
           <h2 class="heading-5">{m.meetings_votes()}</h2>
           <PastVotes {votes} protocol={meeting.protocol} />
         {/if}

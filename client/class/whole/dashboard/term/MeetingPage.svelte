@@ -88,12 +88,14 @@
     <p class="small muted"><bdi>{[...about, m.recap_came({ count: came })].filter(Boolean).join(' · ')}</bdi></p>
     {#if hasGames}<p class="headline heading-4">{headlineWords(recap, hidden.outcomes)}</p>{/if}
   {/if}
-  {#if isTaught && hasGames}
+  {#if isTaught}
     <p class="acts wrap-2">
-      <button class="button" onclick={() => (address.showsDetails = showsRecap)}>
-        {showsRecap ? m.recap_details() : m.recap_open()}
-      </button>
-      {#if showsRecap}<NamesSwitch /><OutcomesSwitch />{/if}
+      {#if hasGames}
+        <button class="button" onclick={() => (address.showsDetails = showsRecap)}>
+          {showsRecap ? m.recap_details() : m.recap_open()}
+        </button>
+      {/if}
+      <NamesSwitch /><OutcomesSwitch />
     </p>
   {/if}
 </header>

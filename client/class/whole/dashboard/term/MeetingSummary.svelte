@@ -6,13 +6,14 @@
   import { sittingWords } from '#client/ui/words/gradebook.ts';
   import HomeworkOffer from '#client/class/homework/HomeworkOffer.svelte';
   import { isTodaysSitting } from '#client/class/base/dates.ts';
-  import { inSection, meetingDue } from '#client/class/people/sections/sections.ts';
+  import { meetingDue } from '#client/class/people/sections/sections.ts';
   import { meetingSections, sittingsSoFar } from '#client/class/meetings/term.ts';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
   import Diagnosis from '#client/class/marks/standings/Diagnosis.svelte';
   import ReleaseKeys from '#client/class/meetings/steps/ticket/ReleaseKeys.svelte';
   import { watchGradebook } from '#client/class/marks/watch-gradebook.svelte.ts';
-  import { sittingAttendance, understandingAt } from '#client/class/marks/results/results.ts';
+  import { sittingAttendance, ticketSpread } from '#client/class/marks/results/results.ts';
+  import { hidden } from '#client/class/base/hidden.svelte.ts';
   import { recapPath } from '#client/class/base/recap-path.ts';
   import { minutesOf, momentsOfStep } from '#shared/class/meetings/agenda/agenda.ts';
   import { isOnlyPlay } from '#shared/class/meetings/agenda/step-traits.ts';
@@ -24,7 +25,7 @@
   const { meeting, section } = $derived(sitting);
   const book = $derived(gradebook.answer?.gradebook ?? null);
   const came = $derived(book && sittingAttendance(book, sitting));
-  const understanding = $derived(book && understandingAt({ ...book, rows: inSection(book.rows, section) }, meeting));
+  const ticket = $derived(book && !hidden.outcomes ? ticketSpread(book, sitting) : null);
   const games = $derived(view.played.filter((one) => one.meeting === meeting && (one.section ?? null) === section));
   const topic = $derived(view.meetings[meeting - 1]?.topic);
 
@@ -99,8 +100,8 @@
         m.recap_open(),
       )}
     {/if}
-    {#if understanding !== null}
-      {@render total(m.meetings_mean(understanding), m.summary_understanding(understanding), tabPath('marks'))}
+    {#if ticket !== null}
+      {@render total(ticket.mean ?? '', m.summary_understanding(ticket), tabPath('marks'))}
     {/if}
   </ul>
   {#key meeting}<HomeworkOffer {model} {view} {meeting} leads={hasJustEnded} />{/key}

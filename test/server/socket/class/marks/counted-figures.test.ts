@@ -74,7 +74,7 @@ test('a meeting’s recap has the mean of the exit tickets that count', async ()
   await term.ticket(known, ALL_RIGHT);
   await term.nextMeeting();
   const { recap } = accepted(await term.instructor.request('recap', { meeting: 1 }));
-  expect(recap.steps.flatMap(({ result }) => result ?? [])).toEqual([{ of: 'ticket', mean: 100 }]);
+  expect(recap.steps.flatMap(({ result }) => result ?? [])).toEqual([{ of: 'ticket', mean: 100, count: 1 }]);
 });
 
 describe('the dashboard', () => {

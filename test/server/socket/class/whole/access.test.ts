@@ -70,6 +70,7 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       standings: { scope: { meeting: 1 } },
       results: { assignment: 1 },
       recap: { meeting: 1 },
+      gameResults: {},
       breaches: { sessions: [session] },
       deeds: { sessions: [session] },
       lesson: { lesson: 'ours' },

@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { digestOf } from '#shared/class/base/digest.ts';
+  import type { ClassNeed } from '#shared/class/marks/standings/class-needs.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { conceptsOf } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
+  import { keepFocusNear } from '#client/platform/browser/keep-focus.ts';
+  import { newId } from '#client/platform/net/new-id.ts';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import { conceptWords } from '#client/ui/words/by-id.ts';
+  import { listed } from '#client/ui/words/text.ts';
+  import type { DashboardProps } from '../../base/class-model.svelte.ts';
+  import { currentKey } from '../../meetings/meeting-list.ts';
+  import { conceptsToOpenWith, withOpeningDiscussions } from './opening-discussions.ts';
+
+  /** Opens a meeting with discussions of what the class needs most, or says that it has them. `view` is as at that meeting. */
+  let { model, view, needs }: DashboardProps & { needs: readonly ClassNeed[] } = $props();
+
+  const protocols = offeredProtocols();
+  const { steps } = $derived(view.agenda);
+  const offered = $derived(conceptsOf(protocolIn(protocols, view.settings.room).outline));
+  const weakest = $derived(needs.map(({ concept }) => concept).filter((concept) => offered.includes(concept)));
+  const openers = $derived(conceptsToOpenWith(steps, weakest));
+  const discussed = $derived(weakest.filter((one) => steps.some((step) => 'concept' in step && step.concept === one)));
+  const [first, second] = $derived(openers.map(conceptWords));
+
+  function addDiscussions({ detail, currentTarget }: MouseEvent & { currentTarget: HTMLElement }): void {
+    if (detail > 1) return;
+    keepFocusNear(currentTarget);
+    const target = { meeting: currentKey(view), replaces: digestOf(steps) };
+    void model.teach({ type: 'set-steps', ...target, steps: withOpeningDiscussions(steps, openers, newId) });
+  }
+</script>
+
+{#if first !== undefined && model.may('co-instructor')}
+  {const full = $derived(
+    second === undefined ? m.term_open_with_one({ first }) : m.term_open_with_two({ first, second }),
+  )}
+  <button class="button breaks" title={full} onclick={addDiscussions}>
+    {m.term_open_with({ meeting: view.meeting, count: openers.length })}
+  </button>
+{/if}
+<span class="small muted no-gap" role="status">
+  {first === undefined && discussed.length > 0
+    ? m.term_opens_with({ meeting: view.meeting, concepts: listed(discussed.map(conceptWords)) })
+    : ''}
+</span>
