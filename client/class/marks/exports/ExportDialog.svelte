@@ -29,7 +29,7 @@
     view: DashboardView;
     book: Gradebook;
     /** The id of the column to start with, if it was opened from one. */
-    only: string | undefined;
+    only?: string | undefined;
     section: string | null;
     /** Fetches the gradebook again. Resolves to null if that fails. */
     refresh: () => Promise<Gradebook | null>;

@@ -36,7 +36,7 @@
     {#if status === 'live'}
       <b>{m.meetings_live()}</b>
     {:else if status === 'held'}
-      {came === null || came.all === 0 ? m.meetings_held() : m.book_attended(came)}
+      {came === null || came.all === 0 ? m.meetings_held() : m.meetings_count(came)}
       {#if book !== null && sparesAbsentees(book, sitting)}· <b>{m.meetings_spared()}</b>{/if}
     {:else}
       {#if status === 'skipped'}{m.meetings_skipped()}{:else if planned}{dayWords(meetingTimeOf(planned))}{/if}
