@@ -51,6 +51,7 @@
   /** How far down the page the table begins, and the height of its headings, in pixels. The rows share the rest of the screen. */
   let top = $state(0);
   let headings = $state(0);
+  let isScrolled = $state(false);
 
   function measureTop(box: HTMLElement): () => void {
     const observer = new ResizeObserver(() => (top = Math.round(box.getBoundingClientRect().top + scrollY)));
@@ -81,8 +82,9 @@
   />
 {/if}
 <div
-  class="scrolls card"
-  style:--rows={rows.length > ONE_SCREEN ? 24 : Math.max(1, rows.length)}
+  class={['scrolls card', { isScrolled, isLarge: rows.length > ONE_SCREEN }]}
+  onscroll={({ currentTarget }) => (isScrolled = currentTarget.scrollLeft > 0)}
+  style:--rows={Math.max(1, rows.length)}
   style:--columns={columns.length}
   style:--top="{top}px"
   style:--headings="{headings}px"
@@ -119,7 +121,8 @@
 <style>
   .scrolls {
     --room: max(100dvh - var(--top) - var(--s-3), 70dvh);
-    --row: clamp(1.125rem, (var(--room) - var(--headings) - 2px) / var(--rows), 2.25rem);
+    --least-row: 1.125rem;
+    --row: clamp(var(--least-row), (var(--room) - var(--headings) - 2px) / var(--rows), 2.25rem);
     --names: 13.5rem;
     --column: 10.5rem;
     --pinned-width: var(--names);
@@ -128,6 +131,9 @@
     max-height: var(--room);
     /* Keeps the focused cell clear of the headings and the names. */
     scroll-padding: var(--headings) 0 0 var(--pinned-width);
+  }
+  .isLarge {
+    --least-row: 1.625rem;
   }
   table {
     width: 100%;
@@ -200,6 +206,14 @@
       z-index: 1;
       border-right: 1px solid var(--edge);
       background: inherit;
+    }
+    /* The shadow says that earlier columns lie underneath. */
+    .isScrolled :global(tr > :nth-child(2)::after) {
+      content: '';
+      position: absolute;
+      inset: 0 auto 0 100%;
+      width: var(--s-2);
+      background: linear-gradient(to right, var(--shade), transparent);
     }
   }
   @media (pointer: coarse), (max-width: 36rem) {

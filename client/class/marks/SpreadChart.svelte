@@ -24,9 +24,8 @@
 </script>
 
 <span class="chart">
-  <span class="median">
-    {#if median !== null}<b class="heading-4">{median}</b> <span class="small quiet">{m.spread_median()}</span>{/if}
-  </span>
+  <b class="heading-4">{median ?? '–'}</b>
+  <span class="median small quiet">{m.spread_median()}</span>
   <span class="bins" role="img" aria-label={filled.join(m.list_comma())} aria-hidden={count === 0}>
     {#each bins as { size, isLow, words }, i (i)}
       <span title={words}>
@@ -34,6 +33,7 @@
       </span>
     {/each}
   </span>
+  <span class="axis small quiet" aria-hidden="true"><span>0</span><span>100</span></span>
   <span class="counted small muted">
     <span>{mean === null ? m.spread_none() : m.spread_mean({ count, mean })}</span>
     {#if missing > 0}<b>{(isMeeting ? m.spread_absent : m.spread_missing)({ count: missing })}</b>{/if}
@@ -45,20 +45,27 @@
   .chart {
     display: grid;
     grid-template-columns: var(--gutter, 3.25rem) minmax(0, 14rem);
-    row-gap: 3px;
     text-align: start;
   }
-  .median {
-    display: grid;
-    align-content: end;
-  }
-  .median > * {
+  .chart > b {
+    align-self: end;
     line-height: 1;
+  }
+  .median {
+    grid-area: 2 / 1;
+  }
+  .axis {
+    display: flex;
+    justify-content: space-between;
+  }
+  .median,
+  .axis > span {
+    line-height: 1.1;
   }
   .bins {
     display: flex;
     gap: 2px;
-    height: 2.125rem;
+    height: 1.75rem;
     border-bottom: 1px solid var(--line);
   }
   .bins > span {
@@ -81,6 +88,7 @@
     flex-wrap: wrap;
     grid-column: 1 / -1;
     gap: 0 var(--s-2);
+    padding-top: 1px;
   }
   .counted > * {
     line-height: 1.15;

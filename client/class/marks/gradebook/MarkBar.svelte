@@ -31,8 +31,7 @@
   .bar {
     height: 0.5em;
     border-radius: 2px;
-    background: var(--valley-line);
-    opacity: 0.35;
+    background: var(--ruling);
     forced-color-adjust: none;
   }
   .remark {
@@ -42,8 +41,8 @@
   :is(.isAverage, .isLow) .figure {
     font-weight: 700;
   }
-  :is(.isAverage, .isLow) .bar {
-    opacity: 1;
+  .isAverage .bar {
+    background: var(--valley-line);
   }
   .isLow {
     color: var(--away);

@@ -16,13 +16,9 @@
 
   const { state: status, grade, computed, adjustment } = $derived(cell);
   const isNumber = $derived(status === 'marked' || status === 'overridden');
-  /** Sealed homework shows its hidden mark only once it is finished. */
-  const reason = $derived(
-    status === 'pending' && column.sealed && progress === 'begun' ? m.book_begun() : cellWords(cell, column),
-  );
   const remark = $derived(
     [
-      !isNumber && reason,
+      !isNumber && reason(),
       status === 'overridden' && (computed === null ? m.book_set() : m.book_was({ mark: computed })),
       isFlagged && m.book_flagged(),
       adjustment.note !== undefined && m.book_has_note(),
@@ -30,6 +26,15 @@
       .filter(Boolean)
       .join(' · '),
   );
+
+  /** Homework that is under way says only so, even if it is sealed. Once it is done, its mark may still be held back. */
+  function reason(): string {
+    const isWaiting = status === 'pending' && adjustment.until === undefined;
+    if (isWaiting && progress === 'begun') return m.book_begun();
+    if (isWaiting && progress === 'done' && !column.sealed && computed !== null)
+      return m.book_started({ mark: computed });
+    return cellWords(cell, column);
+  }
 </script>
 
 <td>

@@ -17,12 +17,13 @@
   let { model, view, needs }: DashboardProps & { needs: readonly ClassNeed[] } = $props();
 
   const protocols = offeredProtocols();
+  const { meeting } = $derived(view);
   const { steps } = $derived(view.agenda);
   const offered = $derived(conceptsOf(protocolIn(protocols, view.settings.room).outline));
-  const weakest = $derived(needs.map(({ concept }) => concept).filter((concept) => offered.includes(concept)));
+  const weakest = $derived(needs.map((need) => need.concept).filter((one) => offered.includes(one)));
   const openers = $derived(conceptsToOpenWith(steps, weakest));
   const discussed = $derived(weakest.filter((one) => steps.some((step) => 'concept' in step && step.concept === one)));
-  const [first, second] = $derived(openers.map(conceptWords));
+  const [concept] = $derived(openers.map(conceptWords));
 
   function addDiscussions({ detail, currentTarget }: MouseEvent & { currentTarget: HTMLElement }): void {
     if (detail > 1) return;
@@ -32,16 +33,13 @@
   }
 </script>
 
-{#if first !== undefined && model.may('co-instructor')}
-  {const full = $derived(
-    second === undefined ? m.term_open_with_one({ first }) : m.term_open_with_two({ first, second }),
-  )}
-  <button class="button breaks" title={full} onclick={addDiscussions}>
-    {m.term_open_with({ meeting: view.meeting, count: openers.length })}
+{#if concept !== undefined && model.may('co-instructor')}
+  <button class="button breaks" onclick={addDiscussions}>
+    {openers.length === 1 ? m.term_open_with_one({ meeting, concept }) : m.term_open_with_two({ meeting })}
   </button>
 {/if}
 <span class="small muted no-gap" role="status">
-  {first === undefined && discussed.length > 0
-    ? m.term_opens_with({ meeting: view.meeting, concepts: listed(discussed.map(conceptWords)) })
+  {concept === undefined && discussed.length > 0
+    ? m.term_opens_with({ meeting, concepts: listed(discussed.map(conceptWords)) })
     : ''}
 </span>

@@ -101,6 +101,8 @@
 
 <style>
   section {
+    /* A tint of the third army's green, so that the needs stand out in both themes. */
+    --understood: rgb(46 150 112 / 0.42);
     align-content: start;
   }
   details .change {
@@ -130,7 +132,7 @@
     forced-color-adjust: none;
   }
   .understood {
-    background: var(--army-3);
+    background: var(--understood);
   }
   .too-little {
     background: var(--sunk);

@@ -51,18 +51,22 @@
     <tr>
       <th scope="col" class="concept">{m.trend_concept()}</th>
       {#if isLong}
-        <th scope="col" class="weeks">{m.trend_weeks({ from: past[0] ?? 0, to: past.at(-1) ?? 0 })}</th>
+        <th scope="col" class="weeks">{m.trend_weeks({ from: past[0] || 1, to: past.at(-1) ?? 0 })}</th>
       {:else}
         {#each past as week (week)}<th scope="col" class="week">{weekWords(week)}</th>{/each}
       {/if}
-      <th scope="col" class="now">{m.trend_now()}</th>
+      <th scope="col" class="now">
+        <span class="spread">{m.trend_now()} <b aria-hidden="true">{m.trend_need_work()}</b></span>
+      </th>
     </tr>
   </thead>
   <tbody>
     {#each concepts as { concept, past: weeks, now } (concept)}
       {const name = $derived(conceptWords(concept))}
       <tr>
-        <th scope="row" class="concept">{name} <span class="term small quiet">{conceptTermWords(concept)}</span></th>
+        <th scope="row" class="concept">
+          <span class="name">{name}</span> <span class="term small quiet">{conceptTermWords(concept)}</span>
+        </th>
         {#if isLong}
           <td class="weeks">{@render columns(weeks)}</td>
         {:else}
@@ -112,20 +116,30 @@
     color: var(--ink);
     font-weight: 600;
   }
+  thead b {
+    color: var(--away);
+    font-weight: 600;
+  }
   tbody tr {
     height: 2.125rem;
     border-top: 1px solid var(--edge);
   }
   .concept {
-    width: 39%;
+    width: 42%;
     padding: 2px 0;
     line-height: 1.15;
+  }
+  .name {
+    margin-inline-end: var(--s-1);
   }
   .term {
     display: inline-block;
   }
   .week {
-    width: 15%;
+    width: 14%;
+  }
+  .week:nth-child(2):nth-last-child(2) {
+    width: 22%;
   }
   .weeks {
     width: 31%;
@@ -137,6 +151,10 @@
     color: var(--away);
     font-weight: 700;
   }
+  .now .figure {
+    text-align: end;
+  }
+  .now .row-2,
   .week .row-2 {
     gap: var(--s-1);
   }
@@ -176,7 +194,8 @@
     .now {
       padding-inline: 0;
     }
-    .week {
+    .week,
+    .week:nth-child(2):nth-last-child(2) {
       width: 26%;
     }
     .weeks {

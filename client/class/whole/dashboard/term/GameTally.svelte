@@ -31,7 +31,7 @@
   .games {
     display: flex;
     gap: 2px;
-    max-width: 14rem;
+    max-width: 15rem;
     height: 1.125rem;
   }
   i {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { minutesOf } from '#shared/class/meetings/agenda/agenda.ts';
+  import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
   import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
   import { m } from '#messages';
   import { weekdayWords } from '#client/ui/words/dates.ts';
@@ -8,7 +9,7 @@
   import type { DashboardAddress } from '#client/class/base/dashboard-address.ts';
   import AgendaEditor from '#client/class/meetings/agenda/AgendaEditor.svelte';
   import { meetingTitle } from '#client/class/meetings/meeting-list.ts';
-  import { titleOf } from '#client/class/meetings/steps/table.ts';
+  import { stepViewsOf, titleOf } from '#client/class/meetings/steps/table.ts';
   import { plannedDay, type NextMeeting } from '#client/class/meetings/term.ts';
 
   /** The meeting that is on or comes next, with the tab's one filled button. */
@@ -26,6 +27,8 @@
   const { meeting, isLive } = $derived(next);
   const summary = $derived(view.meetings[meeting - 1]);
   const steps = $derived(prepared?.steps ?? []);
+  /** Every meeting has an arrival and a wrap-up. */
+  const mainSteps = $derived(steps.filter((step) => !stepViewsOf(step).showsCode && !traitsOf(step).isWrapUp));
   const mayEdit = $derived(model.may('co-instructor'));
   let edited = $state.raw<MeetingWithSteps | null>(null);
 
@@ -55,11 +58,11 @@
     {/if}
   {:else}
     <ol class="small" aria-label={m.plan_title()}>
-      {#each steps as step, at (step.id)}
+      {#each mainSteps as step (step.id)}
         <li
           class="one-line"
           style:flex-grow={step.minutes ?? 1}
-          aria-current={isLive && at === view.agenda.at ? 'step' : undefined}
+          aria-current={isLive && step === steps[view.agenda.at] ? 'step' : undefined}
           data-cuts
         >
           <bdi>{titleOf(step)}</bdi>

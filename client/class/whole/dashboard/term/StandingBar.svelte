@@ -2,7 +2,7 @@
   import { m } from '#messages';
   import type { ConceptWeek } from './concept-trends.ts';
 
-  /** A class split by where it stands on a concept. The track shows through for those with too little evidence. */
+  /** A class split by where it stands on a concept. The track shows through for those with too little evidence. It needs `--understood`. */
   interface Props {
     week: ConceptWeek;
     /** `now` has its figures inside. A `column` stands upright, so that a term's weeks fit side by side. */
@@ -49,8 +49,7 @@
     font: 600 var(--text-1) / 1 var(--font-body);
   }
   .understood {
-    background: var(--army-3);
-    color: var(--on-army);
+    background: var(--understood);
   }
   .unknown {
     color: var(--ink-2);
@@ -68,8 +67,5 @@
     max-width: 1.5rem;
     height: 1.5rem;
     border-radius: 2px;
-  }
-  :is(.past, .column) > .understood {
-    opacity: 0.45;
   }
 </style>

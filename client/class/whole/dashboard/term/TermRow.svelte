@@ -15,7 +15,7 @@
   import { heldMeetingTime } from '#client/class/base/dates.ts';
   import { hidden } from '#client/class/base/hidden.svelte.ts';
   import { columnOf } from '#client/class/marks/attendance.ts';
-  import { meetingAttendance, ticketSpread } from '#client/class/marks/results/results.ts';
+  import { meetingAttendance, sparesAbsentees, ticketSpread } from '#client/class/marks/results/results.ts';
   import SpreadChart from '#client/class/marks/SpreadChart.svelte';
   import { meetingTitle } from '#client/class/meetings/meeting-list.ts';
   import { meetingSections, plannedDay, sittingsSoFar, sittingStatusOf } from '#client/class/meetings/term.ts';
@@ -43,6 +43,8 @@
   let { model, view, address, id, summary, meeting, book, games, results, homework, onstart, ...menu }: Props =
     $props();
 
+  const FEW_SECTIONS = 2;
+
   const protocols = classProtocols();
   const { key, topic, began, dates } = $derived(summary);
   const subject = $derived(protocolIn(protocols, summary).cast.title());
@@ -53,12 +55,20 @@
   const day = $derived(began === null ? plannedDay(summary, null) : heldMeetingTime(began, dates));
   const came = $derived(book && meetingAttendance(view, book, meeting));
   const ticket = $derived(book && !hidden.outcomes ? ticketSpread(book, { meeting, section: null }) : null);
+  /** Once more than a few sections have all met, their total is enough. The meeting's page has each. */
+  const listed = $derived(sections.length > FEW_SECTIONS && sections.every(isSettled) ? [] : sections);
   const facts = $derived([
     day !== null && dayWords(day),
     // The topic may name the protocol more exactly, as "Multi-Paxos" does.
     topic?.includes(subject) === false && subject,
     storedEdits(view.code, key).value !== null && m.meetings_unsaved(),
   ]);
+
+  function isSettled(section: Section): boolean {
+    return (
+      sittingStatusOf(view, { meeting, section }) === 'held' && !(book && sparesAbsentees(book, { meeting, section }))
+    );
+  }
 
   function showAttendance(): void {
     if (came && came.count < came.all) address.showStudents({ filter: meetingColumnId(meeting) });
@@ -76,7 +86,7 @@
 </script>
 
 <tr class={{ hasBegun }}>
-  <th class="meeting" scope="row">
+  <th class="meeting" scope="row" colspan={hasBegun ? 1 : 2}>
     <span class="number heading-3 quiet" aria-hidden="true">{meeting}</span>
     <button
       class="bare-button text-button heading-3-tight"
@@ -88,15 +98,15 @@
     </button>
     <span class="facts small muted">{facts.filter(Boolean).join(' · ')}</span>
   </th>
-  <td class="came" colspan={hasBegun ? 1 : 3}>
+  <td class="came" colspan={hasBegun ? 1 : 2}>
     {#if isLive}
       <span class="chip soft-good">{m.meetings_live()}</span>
     {:else if came !== null && came.all > 0}
       <button class="bare-button text-button" onclick={showAttendance}>{m.meetings_came(came)}</button>
     {/if}
-    {#if sections.length > 0}
+    {#if listed.length > 0}
       <ul class="wrap-0-3">
-        {#each sections as section (section)}
+        {#each listed as section (section)}
           <SittingCell {view} {book} {summary} {meeting} {section} onstart={() => onstart(section)} />
         {/each}
       </ul>
@@ -106,7 +116,7 @@
     <td class="games">
       {#if games > 0}
         <button class="figure bare-button" onclick={() => address.openMeeting(key)}>
-          {#if results && !hidden.outcomes}
+          {#if results && Object.values(results).some(Boolean) && !hidden.outcomes}
             <GameTally counts={results} />
           {:else}
             {m.meetings_games({ count: games })}
@@ -118,7 +128,8 @@
       {#if ticket !== null}
         <button class="figure bare-button" onclick={showMarks}>
           <span class="label small muted">{m.plan_ticket()}</span>
-          <SpreadChart spread={ticket} isMeeting />
+          <!-- The attendance beside it says how many were absent. -->
+          <SpreadChart spread={{ ...ticket, missing: 0 }} />
         </button>
       {/if}
     </td>
@@ -152,22 +163,23 @@
 
 <style>
   .meeting {
-    position: relative;
     padding-inline-start: 1.75rem;
   }
   .number {
-    float: inline-start;
+    float: left;
     width: 1.75rem;
     margin-inline-start: -1.75rem;
     line-height: 1.5rem;
   }
+  .meeting button:not(:hover) {
+    text-decoration: none;
+  }
   .meeting button {
-    text-decoration-thickness: 1px;
+    margin-inline-end: var(--s-1);
     vertical-align: top;
   }
   .facts {
     display: inline-block;
-    margin-inline-start: var(--s-1);
     line-height: 1.5rem;
   }
   .hasBegun .facts {
@@ -187,7 +199,7 @@
     box-shadow: 0 0 0 var(--s-1) var(--paper);
   }
   .ticket .figure {
-    max-width: 12.5rem;
+    max-width: 10.5rem;
   }
   .more > div {
     justify-content: end;

@@ -150,14 +150,16 @@
       padding-block: var(--s-2);
     }
     .meeting {
-      width: 23%;
+      width: 22%;
     }
     .came {
       width: 11%;
     }
-    .games,
+    .games {
+      width: 23%;
+    }
     .ticket {
-      width: 18%;
+      width: 15.5%;
     }
     .more {
       width: 8.25rem;
