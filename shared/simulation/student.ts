@@ -122,6 +122,10 @@ export class SimulatedStudent {
     return this.#task?.kind ?? null;
   }
 
+  get isInClass(): boolean {
+    return this.#class !== null;
+  }
+
   /** Resolves once this tick's requests are answered. `now` is in milliseconds. */
   async tick(now: number): Promise<void> {
     this.#now = now;

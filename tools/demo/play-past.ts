@@ -1,19 +1,26 @@
 /** Plays the demonstration's first two weeks on the real server's handlers, in simulated time. */
 import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 import { isTeachable } from '#shared/class/base/protocol.ts';
-import { masterySet } from '#shared/class/homework/task-presets.ts';
 import { STAGES } from '#shared/class/meetings/discussion/discussion.ts';
 import type { ClassState } from '#shared/class/whole/types.ts';
 import { blankFor, PAST_ENDS, type PastWords } from '#shared/host/class/base/past.ts';
 import type { ServerStore } from '#shared/host/base/store.ts';
-import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
 import { PAST_WEEKS, pastStudentToken } from '#shared/simulation/casts.ts';
 import { SimulatedStudent, type StudentSocket } from '#shared/simulation/student.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
 import { InProcessServer, type Line } from '../bench/support/in-process-server.ts';
 import type { LessonText } from '../message-catalogue.ts';
-import { CLASS_NAME, MAILBOXES, MEETINGS, NAMES, STUDENT_WEEKS, type StudentWeek } from './story.ts';
+import {
+  CLASS_NAME,
+  HOMEWORK,
+  MAILBOXES,
+  MEETINGS,
+  NAMES,
+  STUDENT_WEEKS,
+  type StoryHomework,
+  type StudentWeek,
+} from './story.ts';
 
 export interface PlayedPast {
   readonly store: ServerStore;
@@ -26,14 +33,14 @@ export const PLAYED_ID = 'PLAYED';
 
 const WEEK_MS = 7 * DAY_MS;
 const BEGINS = PAST_ENDS - PAST_WEEKS * WEEK_MS;
-/** The days from a meeting to its homework's deadline. The second is still ahead when the visitor comes. */
-const DAYS_TO_DEADLINE = [6, 9];
 /** The clock's step, and how long a student takes for a move or an answer, in milliseconds. */
 const STEP_MS = 2000;
 const PACE = [6000, 16_000] as const;
 const QUESTIONS_PER_DISCUSSION = 2;
 /** The minutes that a student spends on homework at most. */
-const HOMEWORK_MINUTES = { begun: 4, finished: 60 };
+const HOMEWORK_MINUTES = { begun: 6, finished: 60 };
+/** No battle begins in the last minutes of their step, so that few are cut short. */
+const LAST_BATTLE_MINUTES = 4;
 const OWNER_TOKEN = 'the-instructor-of-the-past-weeks';
 
 interface Page {
@@ -78,17 +85,19 @@ class PastTerm {
   }
 
   /** `week` counts from 0. */
-  async meet(week: number): Promise<void> {
+  async meet(week: number, { title, task, days }: StoryHomework): Promise<void> {
     await this.#waitUntil(BEGINS + week * WEEK_MS);
     this.#openPages(week, ({ isAbsent }) => !isAbsent, false);
     for (const [index, { kind, minutes }] of this.#state.agenda.steps.entries()) {
       if (index > 0) await this.#teach({ type: 'go', from: index - 1, to: index, tracksRules: true });
-      await (kind === 'discuss' ? this.#discuss(minutes ?? 0) : this.#pass(minutes ?? 0));
+      if (kind === 'battles') await this.#fight(minutes ?? 0);
+      else if (kind === 'discuss') await this.#discuss(minutes ?? 0);
+      else await this.#pass(minutes ?? 0);
     }
     this.#closePages();
     const meeting = week + 1;
-    const until = BEGINS + week * WEEK_MS + (DAYS_TO_DEADLINE[week] ?? 0) * DAY_MS;
-    await this.#teach({ type: 'assign', task: masterySet(CONCEPTS), title: null, until, meeting });
+    const until = BEGINS + week * WEEK_MS + days * DAY_MS;
+    await this.#teach({ type: 'assign', task, title: this.#blank(title), until, meeting });
     await this.#teach({ type: 'next-meeting', from: meeting });
     // Opening the replay stores its digests, which then needn't be computed for any visitor.
     await this.#ask('recap', { meeting });
@@ -140,6 +149,12 @@ class PastTerm {
   #closePages(): void {
     for (const { line } of this.#pages) line.close();
     this.#pages = [];
+  }
+
+  async #fight(minutes: number): Promise<void> {
+    await this.#pass(minutes - LAST_BATTLE_MINUTES);
+    await this.#teach({ type: 'hold-nights', on: true });
+    await this.#pass(LAST_BATTLE_MINUTES);
   }
 
   async #discuss(minutes: number): Promise<void> {
@@ -198,8 +213,8 @@ class PastTerm {
 export async function playPast(): Promise<PlayedPast> {
   const term = new PastTerm();
   await term.open();
-  for (let week = 0; week < PAST_WEEKS; week += 1) {
-    await term.meet(week);
+  for (const [week, homework] of HOMEWORK.entries()) {
+    await term.meet(week, homework);
     await term.doHomework(week);
     await term.callRoll(week + 1);
   }

@@ -1,6 +1,9 @@
 /** What happened in the demonstration's class before the visitor came. Its students are those of `DEMO_STUDENTS`, in that order. */
+import type { Task } from '#shared/class/homework/homework.ts';
+import { masterySet, questionSet } from '#shared/class/homework/task-presets.ts';
 import { AGENDAS, BATTLE_AGENDAS, presetAgendas, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { raft } from '#shared/protocols/raft/index.ts';
 import type { Habit } from '#shared/simulation/habits.ts';
 import { readMessages, type LessonText } from '../message-catalogue.ts';
@@ -31,21 +34,21 @@ export const STUDENT_WEEKS: readonly (readonly [StudentWeek, StudentWeek])[] = [
   [{ habit: 'choosing' }, sound], // Jun
   [{ habit: 'choosing' }, { habit: 'choosing', ...notBegun }], // Kai
   [sound, sound], // Lea
-  [careless, sound], // Mei
+  [{ habit: 'guesser' }, careless], // Mei
   [{ ...careless, isAbsent: true }, sound], // Nia
-  [{ habit: 'choosing' }, sound], // Omar
+  [{ habit: 'majorities' }, sound], // Omar
   [careless, { ...sound, ...begun }], // Pia
   [sound, sound], // Quinn
   [{ habit: 'knowing' }, sound], // Ravi
-  [{ habit: 'majorities' }, { habit: 'majorities' }], // Sam
+  [{ habit: 'choosing' }, { habit: 'choosing', ...begun }], // Sam
   [{ habit: 'reporting' }, sound], // Tara
-  [sound, { ...sound, ...begun }], // Uma
+  [careless, sound], // Uma
   [
     { ...careless, ...notBegun },
     { ...careless, ...notBegun, isAbsent: true },
   ], // Vik
   [careless, careless], // Wen
-  [{ habit: 'accepting' }, { habit: 'accepting' }], // Zoe
+  [{ habit: 'accepting' }, { habit: 'accepting', ...begun }], // Zoe
 ];
 
 export const CLASS_NAME: LessonText = { en: 'Distributed Systems', zh: '分布式系统' };
@@ -77,4 +80,17 @@ export const MEETINGS: readonly StoryMeeting[] = [
   { topic: { en: 'Paxos under attack', zh: '经受攻击的 Paxos' }, protocol: 'paxos', steps: BATTLES },
   { topic: { en: 'From one value to a log', zh: '从单个值到日志' }, protocol: 'paxos', steps: MARCH },
   { topic: { en: 'Raft', zh: 'Raft' }, protocol: 'raft', steps: presetAgendas(raft.outline)[0] ?? [] },
+];
+
+export interface StoryHomework {
+  readonly title: LessonText;
+  readonly task: Extract<Task, { kind: 'questions' }>;
+  /** From its meeting to its deadline. */
+  readonly days: number;
+}
+
+/** One for each past week. The second is still open when the visitor comes. */
+export const HOMEWORK: readonly StoryHomework[] = [
+  { title: { en: 'The rules of Paxos', zh: 'Paxos 的规则' }, task: questionSet(CONCEPTS), days: 6 },
+  { title: { en: 'Master the concepts', zh: '掌握各个概念' }, task: masterySet(CONCEPTS), days: 9 },
 ];

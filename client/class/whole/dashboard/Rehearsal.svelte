@@ -129,6 +129,8 @@
       for (const [index, student] of students.entries()) {
         const socket = sockets[index];
         const part = cast[index];
+        // The order of arrival decides the seats, on which the demo's story depends.
+        if (skipsTo !== null && students[index - 1]?.isInClass === false) break;
         if (part && isOffline(part, played)) socket?.disconnect();
         else if (socket?.connected) void student.tick(Date.now());
         else if (socket?.active === false) socket.connect();
