@@ -16,7 +16,7 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
   const game = page.getByRole('region', { name: /^Room \d, battle/ });
 
   await test.step('a moment is included while the meeting is on, and the projector shows it without names', async () => {
-    await page.goto(`${dashboard}?tab=meetings&meeting=1`);
+    await page.goto(`${dashboard}?tab=meetings&meeting=3`);
     await moments.getByRole('checkbox').first().check();
     await expect(moments).toContainText('The debrief is next: 1 moment');
     await page.getByRole('tab', { name: 'Teach' }).click();
@@ -37,7 +37,7 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     await wall.close();
   });
 
-  await test.step('ending the demonstration opens its replay, at the move that broke a game', async () => {
+  await test.step('ending the demonstration’s meeting opens its replay, at the move that broke a game', async () => {
     await page.getByRole('button', { name: 'End, and replay the meeting' }).click();
     await expect(page.getByText(/^Agreement broke in \d+ of \d+ battles$/)).toBeVisible();
     await expect(game).toContainText('Agreement broken');
