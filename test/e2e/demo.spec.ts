@@ -1,6 +1,5 @@
 /** The demo, which is also the manual's picture of a class. */
 import { expect, test } from './fixtures.ts';
-import { attend } from './support/class.ts';
 import { picture } from './support/picture.ts';
 
 test.use({ locale: 'en-US', colorScheme: 'light', viewport: { width: 1280, height: 880 }, deviceScaleFactor: 1.5 });
@@ -39,7 +38,10 @@ test('the demo has two weeks behind it, which Past games lists, and its students
     await expect(panel).toContainText('Promises and proposals');
     await page.getByRole('tab', { name: 'Marks' }).click();
     await expect(panel.getByRole('row', { name: /^Ada/ })).toContainText('100');
-    const { page: phone } = await attend(browser, new URL(dashboard).pathname.slice('/desk/'.length), 'Ms Wu');
+    const phone = await browser.newPage({ locale: 'en-US' });
+    await phone.goto(dashboard.replace('/desk/', '/class/'));
+    await phone.getByLabel('Your name').fill('Ms Wu');
+    await phone.getByRole('button', { name: /^Join/ }).click();
     await expect(panel).toContainText('Ms Wu');
     await phone.close();
   });
@@ -57,8 +59,9 @@ test('the demo has two weeks behind it, which Past games lists, and its students
     await page.getByRole('region', { name: 'Worth showing' }).getByRole('checkbox').first().check();
     await page.getByRole('tab', { name: 'Teach' }).click();
     await page.getByRole('button', { name: 'Start meeting 4' }).click();
-    await expect(page.getByText(/Meeting 4 · 24 of \d+ online/)).toBeVisible();
-    await page.getByRole('button', { name: /^Next: / }).click();
-    await expect(panel).toContainText(/24\s*(\/|of)\s*2[45]/);
+    await expect(page.getByRole('heading', { name: '24 students are online' })).toBeVisible();
+    await page.getByRole('button', { name: /^Next: Debrief/ }).click();
+    await page.getByRole('button', { name: /^Next: .*vote/i }).click();
+    await expect(panel).toContainText(/24\s*(\/|of)\s*24/);
   });
 });
