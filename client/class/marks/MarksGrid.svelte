@@ -102,7 +102,7 @@
             <button tabindex="-1" onclick={() => onstudent(row)}>
               <PersonName name={row.name} />
               {#if row.unlisted !== undefined}
-                <span class="small fault-text">{row.dropped ? m.book_dropped() : m.dashboard_unlisted()}</span>
+                <span class="small soft-away">{row.dropped ? m.book_dropped() : m.dashboard_unlisted()}</span>
               {:else if namesakes.get(plainKey(row.name ?? ''))?.length !== 1}
                 <span class="small quiet">
                   {identifiersOf({ id: null, email: null, username: null, ...row })[0] ?? ''}
@@ -226,7 +226,7 @@
     .scrolls {
       --names: 6.5rem;
       --column: 7.5rem;
-      --gutter: 2.9rem;
+      --gutter: 3.1rem;
       scroll-snap-type: x proximity;
     }
     thead :global(th) {

@@ -5,7 +5,6 @@
   import { m } from '#messages';
   import { offeredProtocols } from '#client/protocol.ts';
   import { conceptWords } from '#client/ui/words/by-id.ts';
-  import { sentenceGap } from '#client/ui/words/text.ts';
   import { faultWords } from '../../evidence/standing-words.ts';
 
   /** What a class should revisit: each concept, how many students it concerns, and what they seem to believe. */
@@ -33,8 +32,9 @@
 <ol class="stack-2">
   {#each needs as need (need.concept)}
     <li>
-      <p class="spread">
+      <p class="line-1-2">
         <b>{conceptWords(need.concept)}</b>
+        {#if need.isHarmful}<span class="harm small soft-bad">{m.diagnosis_harm()}</span>{/if}
         {#if onstudents && need.needWork > 0}
           <button class="count bare-button text-button" onclick={() => onstudents(need.concept)}>
             {countWords(need)}
@@ -43,9 +43,7 @@
           <span class="count">{countWords(need)}</span>
         {/if}
       </p>
-      <p class="cause muted">
-        {causeWords(need)}{#if need.isHarmful}{sentenceGap()}<span class="fault-text">{m.diagnosis_harm()}</span>{/if}
-      </p>
+      <p class="cause muted">{causeWords(need)}</p>
     </li>
   {/each}
 </ol>
@@ -56,10 +54,15 @@
     padding-inline-start: var(--s-3);
     border-inline-start: 3px solid var(--away);
   }
-  .spread {
-    column-gap: var(--s-3);
+  .line-1-2 {
+    row-gap: 0;
+  }
+  .harm {
+    padding-inline: var(--s-2);
+    border-radius: var(--r-round);
   }
   .count {
+    margin-inline-start: auto;
     color: var(--away);
     font-weight: 600;
   }

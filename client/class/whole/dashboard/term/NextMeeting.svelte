@@ -61,7 +61,7 @@
       {#each mainSteps as step (step.id)}
         <li
           class="one-line"
-          style:flex-grow={step.minutes ?? 1}
+          style:--minutes={step.minutes ?? 1}
           aria-current={isLive && step === steps[view.agenda.at] ? 'step' : undefined}
           data-cuts
         >
@@ -124,5 +124,10 @@
   }
   .actions {
     gap: var(--s-1) var(--s-4);
+  }
+  @media not all and (max-width: 36rem) {
+    li {
+      flex-grow: var(--minutes);
+    }
   }
 </style>

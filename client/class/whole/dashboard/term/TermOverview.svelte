@@ -22,6 +22,7 @@
   import DatesDialog from '#client/class/meetings/sittings/DatesDialog.svelte';
   import { latestMeeting, nextMeetingOf } from '#client/class/meetings/term.ts';
   import ClassTrend from './ClassTrend.svelte';
+  import FollowUps from './FollowUps.svelte';
   import StartMeeting from './StartMeeting.svelte';
   import TermTable from './TermTable.svelte';
   import ThisWeek from './ThisWeek.svelte';
@@ -66,16 +67,19 @@
 
 <div class="overview stack-3 one-column">
   {#key view.meetings[next.meeting - 1]?.key}
-    <ThisWeek {model} {view} {address} {next} {book} needs={trend.answer?.needs ?? null} onstart={start} onadd={add} />
+    <ThisWeek {model} {view} {address} {next} needs={trend.answer?.needs ?? null} onstart={start} onadd={add} />
   {/key}
-  <ClassTrend
-    {model}
-    {view}
-    whole={trend}
-    live={next.isLive ? next.meeting : null}
-    onstudents={(filter: Concept) => address.showStudents({ filter })}
-  />
-  <section class="term card pad-4 stack-1 one-column full-row" aria-labelledby={id}>
+  <div class="standing">
+    {#if book !== null}<FollowUps {view} {book} {address} />{/if}
+    <ClassTrend
+      {model}
+      {view}
+      whole={trend}
+      live={next.isLive ? next.meeting : null}
+      onstudents={(filter: Concept) => address.showStudents({ filter })}
+    />
+  </div>
+  <section class="term card pad-4 stack-2 one-column full-row" aria-labelledby={id}>
     <header class="line-2">
       <h2 class="heading-4" {id}>{m.meetings_heading()}</h2>
       {#if mayEdit}
@@ -101,6 +105,14 @@
 {/if}
 
 <style>
+  .standing {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s-3);
+  }
+  .standing > :global(section) {
+    flex: 1;
+  }
   .term {
     padding-top: var(--s-3);
   }

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Section } from '#shared/class/base/sections.ts';
-  import type { Gradebook } from '#shared/class/marks/gradebook.ts';
   import type { ClassNeed } from '#shared/class/marks/standings/class-needs.ts';
   import type { MeetingSummary } from '#shared/class/meetings/meeting.ts';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
@@ -9,18 +8,17 @@
   import type { NextMeeting as Next } from '#client/class/meetings/term.ts';
   import { watchMeeting } from '#client/class/meetings/watch-meeting.svelte.ts';
   import NextMeeting from './NextMeeting.svelte';
-  import ToDoList from './ToDoList.svelte';
+  import Reteach from './Reteach.svelte';
 
-  /** The next meeting, and what to do before it. Another meeting creates a new component. */
+  /** The next meeting, and what to reteach in it or before it. Another meeting creates a new component. */
   interface Props extends DashboardProps {
     address: DashboardAddress;
     next: Next;
-    book: Gradebook | null;
     needs: readonly ClassNeed[] | null;
     onstart: (meeting: MeetingSummary, section?: Section | null) => void;
     onadd: () => void;
   }
-  let { model, view, address, next, book, needs, onstart, onadd }: Props = $props();
+  let { model, view, address, next, needs, onstart, onadd }: Props = $props();
 
   const summary = $derived(view.meetings[next.meeting - 1]);
   const watched = untrack(() => summary && watchMeeting(model, () => view, summary.key, {}));
@@ -34,7 +32,7 @@
 
 <div class="one-column stack-3">
   <NextMeeting {model} {view} {address} {next} {prepared} onstart={start} {onadd} />
-  <ToDoList {model} {view} {address} {book} {needs} {atNext} />
+  <Reteach {model} {view} {address} {needs} {atNext} />
 </div>
 
 <style>

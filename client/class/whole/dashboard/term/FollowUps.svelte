@@ -1,0 +1,97 @@
+<script lang="ts">
+  import { homeworkColumnId, meetingColumnId } from '#shared/class/base/columns.ts';
+  import { isOpenForAnySection } from '#shared/class/homework/deadlines.ts';
+  import type { Gradebook } from '#shared/class/marks/gradebook.ts';
+  import type { AssignmentView, DashboardView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { dayWords } from '#client/ui/words/dates.ts';
+  import type { DashboardAddress } from '#client/class/base/dashboard-address.ts';
+  import { meetingAttendance } from '#client/class/marks/results/results.ts';
+  import { homeworkAfter, homeworkProgressOf, latestMeeting } from '#client/class/meetings/term.ts';
+
+  /** How many students haven't done the current homework, and how many missed the last meeting. Each leads to those students. */
+  let { view, book, address }: { view: DashboardView; book: Gradebook; address: DashboardAddress } = $props();
+
+  interface FollowUp {
+    readonly count: number;
+    readonly words: string;
+    /** The filter of the Students tab that lists them. */
+    readonly filter: string;
+  }
+
+  /** Only the latest are listed. The term's table has them all. */
+  const MAX_HOMEWORK = 3;
+
+  const latest = $derived(latestMeeting(view));
+  /** The latest meeting that some of the reader's students have had to its end. */
+  const [last] = $derived(
+    [latest, latest - 1].flatMap((meeting) => {
+      const came = meetingAttendance(view, book, meeting);
+      return came ? { meeting, count: came.all - came.count } : [];
+    }),
+  );
+  const followUps = $derived.by((): readonly FollowUp[] => {
+    const recent = last ? homeworkAfter(view, last.meeting) : [];
+    const current = view.assignments.filter((one) => isOpenForAnySection(one, Date.now()) || recent.includes(one));
+    const homework = current.flatMap(unfinishedIn).slice(-MAX_HOMEWORK);
+    if (last === undefined || last.count === 0) return homework;
+    return [...homework, { count: last.count, words: m.follow_absent(last), filter: meetingColumnId(last.meeting) }];
+  });
+
+  function unfinishedIn(one: AssignmentView): readonly FollowUp[] {
+    const progress = homeworkProgressOf(book, one);
+    if (progress === null || progress.count === progress.all) return [];
+    const count = progress.all - progress.count;
+    return [{ count, words: unfinishedWords(one, count), filter: homeworkColumnId(one.assignment) }];
+  }
+
+  function unfinishedWords(one: AssignmentView, count: number): string {
+    const { assignment: number, until } = one;
+    if (!isOpenForAnySection(one, Date.now())) return m.follow_homework_closed({ number });
+    if (until === null || until < Date.now()) return m.follow_homework({ count, number });
+    return m.follow_homework_due({ count, number, day: dayWords(until) });
+  }
+</script>
+
+{#if followUps.length > 0}
+  <ul aria-label={m.follow_heading()}>
+    {#each followUps as { count, words, filter } (filter)}
+      <li>
+        <button class="card bare-button row-2" onclick={() => address.showStudents({ filter })}>
+          <b class="heading-5">{count}</b>
+          <span>{words}</span>
+          <Icon name="forward" />
+        </button>
+      </li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s-3);
+  }
+  li {
+    display: flex;
+    flex: 1 1 auto;
+  }
+  button {
+    flex: 1;
+    min-height: 3rem;
+    padding: var(--s-2) var(--s-3) var(--s-2) var(--s-4);
+    background: var(--raised);
+    text-align: start;
+  }
+  b {
+    color: var(--away);
+  }
+  span {
+    flex: 1;
+  }
+  button:hover span {
+    text-decoration: underline;
+  }
+</style>
