@@ -145,6 +145,9 @@
   .descending .up {
     display: none;
   }
+  p {
+    padding-block: 1px;
+  }
   b {
     color: var(--away);
   }

@@ -143,6 +143,10 @@
     line-height: 1.15;
     table-layout: fixed;
   }
+  /* Chinese text usually has a taller line, for which the rows have no room. */
+  table :global(*) {
+    line-height: inherit;
+  }
   thead {
     position: sticky;
     top: 0;
@@ -233,7 +237,8 @@
       scroll-snap-align: start;
     }
     tbody :global(:where(button, td > div)) {
-      padding-inline: var(--s-2) var(--s-1);
+      --gutter: 2.25rem;
+      padding: 2px var(--s-2);
     }
   }
   @media (max-height: 500px) {

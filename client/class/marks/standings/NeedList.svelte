@@ -29,7 +29,7 @@
   }
 </script>
 
-<ol class="stack-2">
+<ol class="stack-3">
   {#each needs as need (need.concept)}
     <li>
       <p class="line-1-2">

@@ -3,6 +3,7 @@
   import type { Concept } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';
   import Fault from '#client/ui/parts/Fault.svelte';
+  import { conceptWords } from '#client/ui/words/by-id.ts';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
   import { classProtocols } from '#client/class/base/class-protocols.ts';
   import { hidden } from '#client/class/base/hidden.svelte.ts';
@@ -48,21 +49,29 @@
     return (change.more === 0 ? m.trend_better : m.trend_mixed)(change);
   }
 
-  function needWords({ concepts }: ProtocolTrend<unknown>): string {
-    return m.trend_needs({ count: concepts.filter(({ now }) => now.needWork > 0).length, all: concepts.length });
+  function needWords({ concepts: [worst] }: ProtocolTrend<unknown>): string {
+    const count = worst?.now.needWork ?? 0;
+    return count === 0 ? m.trend_no_need() : m.trend_most_need({ count, concept: conceptWords(worst?.concept ?? '') });
   }
 </script>
 
 {#snippet table(trend: (typeof trends)[number])}
   {const change = $derived(changeWords(trend))}
   {#if change !== ''}<p class="change">{change}</p>{/if}
-  <ConceptTable label={trend.protocol.cast.title()} {trend} {onstudents} />
+  <ConceptTable label={trend.protocol.cast.title()} {trend} {students} {onstudents} />
 {/snippet}
 
 <section class="card pad-4 stack-2 one-column" aria-labelledby={uid}>
-  <header class="spread wrap-2">
+  <header class="line-1-2">
     <h2 class="heading-4" id={uid}>{m.trend_heading()}</h2>
-    {#if hasWork && !hidden.outcomes}<SectionFilter {view} bind:section={() => section, choose} />{/if}
+    {#if hasWork && !hidden.outcomes}
+      <SectionFilter {view} bind:section={() => section, choose} />
+      <p class="key small muted wrap-0-3">
+        {#each STANDINGS as standing (standing)}
+          <span><i class={standing}></i>{STANDING_WORDS[standing]()}</span>
+        {/each}
+      </p>
+    {/if}
   </header>
   <Fault of={refusal} />
   {#if hidden.outcomes}
@@ -90,19 +99,14 @@
         </details>
       {/if}
     {/each}
-    <p class="key small muted wrap-0-3">
-      <span>{m.trend_students({ count: students })}</span>
-      {#each STANDINGS as standing (standing)}
-        <span><i class={standing}></i>{STANDING_WORDS[standing]()}</span>
-      {/each}
-    </p>
   {/if}
 </section>
 
 <style>
   section {
     /* A tint of the third army's green, so that the needs stand out in both themes. */
-    --understood: rgb(46 150 112 / 0.42);
+    --understood: rgb(46 150 112 / 0.45);
+    --unknown: rgb(150 130 90 / 0.2);
     align-content: start;
   }
   details .change {
@@ -112,6 +116,9 @@
     padding-block: var(--s-1);
     cursor: pointer;
   }
+  [open] > summary > span {
+    display: none;
+  }
   h3 {
     display: inline;
     margin-inline-end: var(--s-2);
@@ -120,8 +127,8 @@
     padding-top: var(--s-1);
     border-top: 1px solid var(--edge);
   }
-  .key {
-    justify-content: end;
+  h2 {
+    margin-inline-end: auto;
   }
   .key i {
     display: inline-block;
@@ -135,7 +142,7 @@
     background: var(--understood);
   }
   .too-little {
-    background: var(--sunk);
+    background: var(--unknown);
     box-shadow: inset 0 0 0 1px var(--edge);
   }
   .needs-work {

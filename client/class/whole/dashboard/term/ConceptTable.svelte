@@ -9,9 +9,10 @@
   interface Props {
     label: string;
     trend: ProtocolTrend<unknown>;
+    students: number;
     onstudents: (concept: Concept) => void;
   }
-  let { label, trend, onstudents }: Props = $props();
+  let { label, trend, students, onstudents }: Props = $props();
 
   /** Up to this many earlier weeks each have a bar and a figure. More become a row of small columns. */
   const MAX_BARS = 2;
@@ -56,7 +57,7 @@
         {#each past as week (week)}<th scope="col" class="week">{weekWords(week)}</th>{/each}
       {/if}
       <th scope="col" class="now">
-        <span class="spread">{m.trend_now()} <b aria-hidden="true">{m.trend_need_work()}</b></span>
+        <span class="spread">{m.trend_now({ count: students })} <b aria-hidden="true">{m.trend_need_work()}</b></span>
       </th>
     </tr>
   </thead>
@@ -121,7 +122,7 @@
     font-weight: 600;
   }
   tbody tr {
-    height: 2.125rem;
+    height: 2rem;
     border-top: 1px solid var(--edge);
   }
   .concept {

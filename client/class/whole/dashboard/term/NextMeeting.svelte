@@ -1,4 +1,7 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Section } from '#shared/class/base/sections.ts';
+  import type { MeetingSummary } from '#shared/class/meetings/meeting.ts';
   import { minutesOf } from '#shared/class/meetings/agenda/agenda.ts';
   import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
   import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
@@ -11,22 +14,22 @@
   import { meetingTitle } from '#client/class/meetings/meeting-list.ts';
   import { stepViewsOf, titleOf } from '#client/class/meetings/steps/table.ts';
   import { plannedDay, type NextMeeting } from '#client/class/meetings/term.ts';
+  import { watchMeeting } from '#client/class/meetings/watch-meeting.svelte.ts';
 
-  /** The meeting that is on or comes next, with the tab's one filled button. */
+  /** The meeting that is on or comes next, with the tab's one filled button. Another meeting creates a new component. */
   interface Props extends DashboardProps {
     address: DashboardAddress;
     next: NextMeeting;
-    /** Null until its agenda has arrived, and if no further meeting is planned. */
-    prepared: MeetingWithSteps | null;
-    onstart: () => void;
+    onstart: (meeting: MeetingSummary, section?: Section | null) => void;
     onadd: () => void;
   }
-  let { model, view, address, next, prepared, onstart, onadd }: Props = $props();
+  let { model, view, address, next, onstart, onadd }: Props = $props();
 
   const uid = $props.id();
   const { meeting, isLive } = $derived(next);
   const summary = $derived(view.meetings[meeting - 1]);
-  const steps = $derived(prepared?.steps ?? []);
+  const watched = untrack(() => summary && watchMeeting(model, () => view, summary.key, {}));
+  const steps = $derived(watched?.meeting?.steps ?? []);
   /** Every meeting has an arrival and a wrap-up. */
   const mainSteps = $derived(steps.filter((step) => !stepViewsOf(step).showsCode && !traitsOf(step).isWrapUp));
   const mayEdit = $derived(model.may('co-instructor'));
@@ -43,6 +46,10 @@
       minutesOf(steps) > 0 && m.plan_edit_length({ minutes: minutesOf(steps) }),
     ].filter(Boolean);
   });
+
+  function start(one: MeetingSummary): void {
+    onstart(one, next.sections.length === 1 ? next.sections[0] : undefined);
+  }
 </script>
 
 <section class="on-valley pad-4 stack-3 one-column breaks" aria-labelledby={uid}>
@@ -73,12 +80,16 @@
       {#if isLive}
         <button class="button primary" onclick={() => address.showStep()}>{m.meetings_return()}</button>
       {:else}
-        <button class="button primary" onclick={({ detail }) => detail > 1 || onstart()}>
+        <button class="button primary" onclick={({ detail }) => detail > 1 || start(summary)}>
           {m.meetings_start_next()}
         </button>
       {/if}
       {#if mayEdit}
-        <button class="bare-button text-button" aria-haspopup="dialog" onclick={() => (edited = prepared)}>
+        <button
+          class="bare-button text-button"
+          aria-haspopup="dialog"
+          onclick={() => (edited = watched?.meeting ?? null)}
+        >
           {m.plan_edit()}
         </button>
       {/if}
@@ -124,6 +135,11 @@
   }
   .actions {
     gap: var(--s-1) var(--s-4);
+  }
+  @media (max-width: 36rem) {
+    .primary {
+      width: 100%;
+    }
   }
   @media not all and (max-width: 36rem) {
     li {

@@ -1,7 +1,8 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
   import type { ClassNeed } from '#shared/class/marks/standings/class-needs.ts';
   import type { Concept } from '#shared/learning/questions/concepts.ts';
-  import type { DashboardView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
   import type { DashboardAddress } from '#client/class/base/dashboard-address.ts';
@@ -10,18 +11,20 @@
   import NeedList from '#client/class/marks/standings/NeedList.svelte';
   import OpenWithNeeds from '#client/class/marks/standings/OpenWithNeeds.svelte';
   import { latestMeeting } from '#client/class/meetings/term.ts';
+  import { watchMeeting } from '#client/class/meetings/watch-meeting.svelte.ts';
 
   /** What the class needs most now, with the two ways to act on it. */
   interface Props extends DashboardProps {
     address: DashboardAddress;
     /** Null until they have arrived. */
     needs: readonly ClassNeed[] | null;
-    /** The class as it would be at the next meeting. Null if that is on, or isn't planned. */
-    atNext: DashboardView | null;
+    /** The next meeting that hasn't begun, if one is planned. Another creates a new component. */
+    meeting: MeetingKey | undefined;
   }
-  let { model, view, address, needs, atNext }: Props = $props();
+  let { model, view, address, needs, meeting }: Props = $props();
 
   const uid = $props.id();
+  const watched = untrack(() => (meeting === undefined ? null : watchMeeting(model, () => view, meeting, {})));
 </script>
 
 <section class="card pad-4 stack-2 one-column" aria-labelledby={uid}>
@@ -34,7 +37,7 @@
     <NeedList {needs} onstudents={(filter: Concept) => address.showStudents({ filter })} />
     <div class="actions line-2">
       <AssignPractice {model} {view} />
-      {#if atNext !== null}<OpenWithNeeds {model} view={atNext} {needs} />{/if}
+      {#if watched?.meeting}<OpenWithNeeds {model} view={watched.view} {needs} />{/if}
     </div>
   {/if}
 </section>

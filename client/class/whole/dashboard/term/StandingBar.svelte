@@ -2,7 +2,7 @@
   import { m } from '#messages';
   import type { ConceptWeek } from './concept-trends.ts';
 
-  /** A class split by where it stands on a concept. The track shows through for those with too little evidence. It needs `--understood`. */
+  /** A class split by where it stands on a concept. Its parent sets the colours `--understood` and `--unknown`. */
   interface Props {
     week: ConceptWeek;
     /** `now` has its figures inside. A `column` stands upright, so that a term's weeks fit side by side. */
@@ -38,7 +38,6 @@
     height: 1.25rem;
     overflow: hidden;
     border-radius: 3px;
-    background: var(--sunk);
     forced-color-adjust: none;
   }
   .bar > span {
@@ -52,6 +51,7 @@
     background: var(--understood);
   }
   .unknown {
+    background: var(--unknown);
     color: var(--ink-2);
   }
   .bar > .needs-work {

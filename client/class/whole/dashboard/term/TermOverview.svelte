@@ -23,9 +23,10 @@
   import { latestMeeting, nextMeetingOf } from '#client/class/meetings/term.ts';
   import ClassTrend from './ClassTrend.svelte';
   import FollowUps from './FollowUps.svelte';
+  import NextMeeting from './NextMeeting.svelte';
+  import Reteach from './Reteach.svelte';
   import StartMeeting from './StartMeeting.svelte';
   import TermTable from './TermTable.svelte';
-  import ThisWeek from './ThisWeek.svelte';
   import { watchTrend } from './watch-trend.svelte.ts';
 
   /** The Meetings tab while no meeting's page is open: this week, the class's trend, and the term. */
@@ -44,6 +45,7 @@
   /** As the Marks tab shows it, so that a running meeting has the same mean on both. */
   const book = $derived(stored && untrack(() => withoutEarlyZeros(stored, view)));
   const next = $derived(nextMeetingOf(view));
+  const unbegun = $derived(view.meetings[next.isLive ? next.meeting : next.meeting - 1]?.key);
   const mayEdit = $derived(model.may('co-instructor'));
   const isUnderWay = $derived(latestMeeting(view) > 0);
   const unit = $derived(unitMaterial(protocols));
@@ -66,10 +68,13 @@
 </script>
 
 <div class="overview stack-3 one-column">
-  {#key view.meetings[next.meeting - 1]?.key}
-    <ThisWeek {model} {view} {address} {next} needs={trend.answer?.needs ?? null} onstart={start} onadd={add} />
-  {/key}
-  <div class="standing">
+  <div class="cards">
+    {#key view.meetings[next.meeting - 1]?.key}
+      <NextMeeting {model} {view} {address} {next} onstart={start} onadd={add} />
+    {/key}
+    {#key unbegun}<Reteach {model} {view} {address} needs={trend.answer?.needs ?? null} meeting={unbegun} />{/key}
+  </div>
+  <div class="cards">
     {#if book !== null}<FollowUps {view} {book} {address} />{/if}
     <ClassTrend
       {model}
@@ -79,7 +84,7 @@
       onstudents={(filter: Concept) => address.showStudents({ filter })}
     />
   </div>
-  <section class="term card pad-4 stack-2 one-column full-row" aria-labelledby={id}>
+  <section class="term card pad-4 stack-1 one-column full-row" aria-labelledby={id}>
     <header class="line-2">
       <h2 class="heading-4" {id}>{m.meetings_heading()}</h2>
       {#if mayEdit}
@@ -94,7 +99,9 @@
       </MoreMenu>
     </header>
     <TermTable {model} {view} {address} {id} {book} onstart={start} ondates={() => (dialog = 'dates')} />
-    {#if mayEdit && !isUnderWay}<AddUnit {model} {view} {isSpare} />{/if}
+    {#if mayEdit && !isUnderWay}
+      <div class="unit"><AddUnit {model} {view} {isSpare} /></div>
+    {/if}
   </section>
 </div>
 <StartMeeting bind:this={starter} {model} {view} onstarted={() => address.showStep()} />
@@ -105,16 +112,19 @@
 {/if}
 
 <style>
-  .standing {
+  .cards {
     display: flex;
     flex-direction: column;
     gap: var(--s-3);
   }
-  .standing > :global(section) {
+  .cards > :global(section.card) {
     flex: 1;
   }
   .term {
     padding-top: var(--s-3);
+  }
+  .unit > :global(div) {
+    margin-top: var(--s-2);
   }
   .term h2 {
     margin-inline-end: auto;

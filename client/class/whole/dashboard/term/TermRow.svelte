@@ -57,6 +57,8 @@
   const ticket = $derived(book && !hidden.outcomes ? ticketSpread(book, { meeting, section: null }) : null);
   /** Once more than a few sections have all met, their total is enough. The meeting's page has each. */
   const listed = $derived(sections.length > FEW_SECTIONS && sections.every(isSettled) ? [] : sections);
+  /** A meeting that is still to come has no figures, so its title and date can share one line. */
+  const titleColumns = $derived(hasBegun || sections.length > 0 ? 1 : 3);
   const facts = $derived([
     day !== null && dayWords(day),
     // The topic may name the protocol more exactly, as "Multi-Paxos" does.
@@ -86,7 +88,7 @@
 </script>
 
 <tr class={{ hasBegun }}>
-  <th class="meeting" scope="row" colspan={hasBegun ? 1 : 2}>
+  <th class="meeting" scope="row" colspan={titleColumns}>
     <span class="number heading-3 quiet" aria-hidden="true">{meeting}</span>
     <button
       class="bare-button text-button heading-3-tight"
@@ -98,7 +100,7 @@
     </button>
     <span class="facts small muted">{facts.filter(Boolean).join(' · ')}</span>
   </th>
-  <td class="came" colspan={hasBegun ? 1 : 2}>
+  <td class="came" colspan={hasBegun ? 1 : 4 - titleColumns}>
     {#if isLive}
       <span class="chip soft-good">{m.meetings_live()}</span>
     {:else if came !== null && came.all > 0}
