@@ -1,5 +1,6 @@
 /** A class as its instructor sees it, and a model of it that notes what it is asked. */
 import { agenda } from './agenda.ts';
+import { SvelteMap } from 'svelte/reactivity';
 import { vi } from 'vitest';
 import type { ClassModel } from '#client/class/base/class-model.svelte.ts';
 import type { ClassCommand } from '#shared/class/whole/types.ts';
@@ -94,4 +95,25 @@ export function fakeModel(view: DashboardView) {
     },
   } as unknown as ClassModel;
   return { model, taught, request, refusals };
+}
+
+/** A dashboard's address that keeps its open column, and notes where else it is sent. */
+export function fakeAddress(rest = {}) {
+  const fields = new SvelteMap<string, string | null>();
+  return {
+    get column() {
+      return fields.get('column') ?? null;
+    },
+    set column(id) {
+      fields.set('column', id);
+    },
+    meeting: null,
+    showsDetails: true,
+    sitting: null,
+    section: null,
+    openMeeting: vi.fn(),
+    showStep: vi.fn(),
+    showStudents: vi.fn(),
+    ...rest,
+  };
 }

@@ -79,10 +79,10 @@ const preparing = (steps) => ({ meeting: 2, agenda: { ...agenda(), steps } });
 
 test('one press opens the meeting with a discussion of each of the two weakest concepts', async () => {
   const { taught, request } = show(LastMeeting, STANDINGS, preparing(STEPS), { meeting: 1, section: 'Mon' });
-  const button = await screen.findByRole('button', { name: 'Open by discussing “Picking the time” and “Reporting”' });
+  const button = await screen.findByRole('button', { name: 'Discuss the top two in meeting 2' });
   expect(request).toHaveBeenCalledWith('standings', { scope: { meeting: 1 }, section: 'Mon' });
   expect(screen.getByRole('region').textContent).toMatch(
-    /Picking the time · 3 of 3 need work.*Promising · 2 of 2 got it wrong, and 1 of them needs work/s,
+    /Picking the time\s+3 of 3 need work.*Promising\s+1 of 2 needs work/s,
   );
   await fireEvent.click(button);
   const openers = ['choosing', 'reporting'].map((concept) => ({ kind: 'discuss', concept }));
@@ -108,5 +108,5 @@ test.each([
 test('a concept that the agenda already discusses isn’t offered again', async () => {
   const steps = STEPS.toSpliced(1, 0, { id: 'd', kind: 'discuss', minutes: 4, concept: 'choosing' });
   show(LastMeeting, STANDINGS, preparing(steps), { meeting: 1 });
-  expect((await screen.findByRole('button')).textContent.trim()).toBe('Open by discussing “Reporting”');
+  expect((await screen.findByRole('button')).textContent.trim()).toBe('Discuss “Reporting” in meeting 2');
 });

@@ -3,6 +3,7 @@ import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import MarksTab from '#client/class/whole/dashboard/MarksTab.svelte';
+import { setHiddenOnScreen } from '#client/class/base/hidden.svelte.ts';
 import AssignDialog from '#client/class/homework/assign/AssignDialog.svelte';
 import { parseRoster } from '#client/class/people/roster/roster.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
@@ -10,7 +11,7 @@ import { conceptWords } from '#client/ui/words/by-id.ts';
 import { keyOwnQuestion } from '#shared/class/base/questions.ts';
 import type { Evidence } from '#shared/class/evidence/evidence.ts';
 import { marksOf, attemptOutcomeOf } from '#shared/class/evidence/work-marks.ts';
-import { dashboardView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeAddress, fakeModel } from '../../support/dashboard.ts';
 import { bookOf, homework, meeting, pair, row, TERM } from '../../support/gradebook.ts';
 import { begin, end, press, saved } from '../../support/sessions-board.ts';
 
@@ -65,18 +66,23 @@ async function open(gradebook = TERM, rest = {}) {
     studentWork: { standings: STANDINGS['r-Ann'], work: [{ scope: { meeting: 1 }, evidence: ANNS_EVIDENCE }] },
   };
   request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
-  const { rerender, unmount } = render(MarksTab, { model, view });
+  const address = fakeAddress();
+  const { rerender, unmount } = render(MarksTab, { model, view, address });
   await vi.waitFor(() => screen.getByRole('grid'));
   const sent = (name: string) => request.mock.calls.filter(([one]) => one === name).map(([, payload]) => payload);
   const change = (changes: number) => rerender({ view: { ...view, marking: { ...view.marking, changes } } });
-  return { answers, sent, taught, change, unmount, model };
+  return { answers, sent, taught, change, unmount, model, address };
 }
 
 const NAMES = 'Student by family name';
 const lines = () => [...screen.getByRole<HTMLTableElement>('grid').rows].toSpliced(1, 1);
-const means = () => [...screen.getByRole<HTMLTableElement>('grid').rows[1].cells].map((cell) => cell.textContent);
-const table = () =>
-  lines().map((line) => [...line.cells].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim()));
+const texts = (line: HTMLTableRowElement) =>
+  [...line.cells].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim());
+/** Each column's median, and the words below its histogram. */
+const spreads = () =>
+  texts(screen.getByRole<HTMLTableElement>('grid').rows[1]).map((text) => text.replace(' median 0100', ':'));
+const table = () => lines().map(texts);
+const AVERAGE = expect.stringMatching(/^Average of \d columns?$/);
 const at = (line: number, column: number) => lines()[line]?.cells[column]?.querySelector('button') as HTMLElement;
 const type = (label: RegExp | string, value: string) =>
   fireEvent.input(screen.getByLabelText(label), { target: { value } });
@@ -89,17 +95,25 @@ test('a student’s section is beside their name, and can be searched for', asyn
   expect(table().map(([name]) => name)).toEqual([NAMES, 'Ann Lab A']);
 });
 
-test('cells show a number if they count and a status if they don’t, and a filter doesn’t change the means', async () => {
+test('cells show a number if they count and a status if they don’t, and a filter doesn’t change the spreads', async () => {
   await open();
   expect(table()).toEqual([
-    [NAMES, 'Average', 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
+    [NAMES, AVERAGE, 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
     ['Ann', '85', '90 was 33 · note', 'Excused', 'No mark', '80'],
-    ['Bob not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', expect.stringMatching(/^\d+ so far$/)],
-    ['Cy not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', expect.stringMatching(/^\d+ so far$/)],
-    ['Zoe', '0', '0 Absent', '0 Absent', 'No mark', 'Not due'],
+    ['Bob not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', 'Begun'],
+    ['Cy not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', 'Begun'],
+    ['Zoe', '0', '0 Absent', '0 Absent', 'No mark', 'Not begun'],
   ]);
   await type('Find a student', 'ann');
-  expect(means()).toEqual(['Class mean', '21', '23', '0', '', '80']);
+  expect(spreads()).toEqual([
+    'Whole class',
+    '0: 4 students, mean 21',
+    '0: 3 students, mean 30 1 absent',
+    '–: No marks 3 absent',
+    '–: No marks',
+    '80: 1 student, mean 80 3 to come',
+  ]);
+  screen.getByRole('img', { name: '0–9: 2 students, 90–100: 1 student' });
 });
 
 test('a row shows its weights, and which columns are left out, so that its average can be checked', async () => {
@@ -110,70 +124,97 @@ test('a row shows its weights, and which columns are left out, so that its avera
   ];
   await open(bookOf(rows, [meeting(1, { leftOut: true }), meeting(2), lab]), { sections: ['A', 'B'] });
   expect(table()).toEqual([
-    [NAMES, 'Average', 'Meeting 1 not counted', 'Meeting 2', 'Lab counts × 2.5'],
+    [NAMES, AVERAGE, 'Meeting 1 not counted', 'Meeting 2', 'Lab counts × 2.5'],
     ['Ann A', '82', '(10)', '60', '90.5'],
     ['Bo B', '20', 'Absent', '70', '0 Missing'],
   ]);
-  await press(/^Ann/);
-  await screen.findByText('286.25 ÷ 3.5');
+});
+
+test('each meeting is followed by its homework, and uploads come last', async () => {
+  const meetings = [1, 2].map((number) => ({ key: number, number, topic: null, began: 1000 * number }));
+  const lab = { kind: 'upload', id: 'upload_1', title: 'Lab', weight: 1 };
+  const columns = [meeting(1), meeting(2), homework(1), homework(2), homework(3, { until: 1500 }), lab];
+  const assignments = [2, 1, undefined].map((filed, i) => ({ assignment: i + 1, meeting: filed }));
+  await open(bookOf([row('Ann', { marks: columns.map(() => pair(50)) })], columns), { meetings, assignments });
+  expect(
+    screen
+      .getAllByRole('columnheader')
+      .map(({ abbr }) => abbr)
+      .slice(2),
+  ).toEqual(['Meeting 1', 'Homework 2', 'Homework 3', 'Meeting 2', 'Homework 1', 'Lab']);
+});
+
+test('a student’s name leads to their panel on the Students tab', async () => {
+  const { address } = await open();
+  await press('Ann');
+  expect(address.showStudents).toHaveBeenCalledExactlyOnceWith({ student: 'r-Ann' });
+});
+
+describe('while the class can see the screen', () => {
+  afterEach(() => {
+    setHiddenOnScreen('names', false);
+    setHiddenOnScreen('outcomes', false);
+  });
+
+  test('“Hide names” numbers the rows and a cell’s dialog, until the names are shown again', async () => {
+    await open();
+    await press('More for the gradebook');
+    await press('Hide names');
+    await press(/^90/);
+    expect(document.body.textContent).not.toMatch(/Ann|Bob|Zoe|0012/);
+    await press('Close');
+    await press('Show names');
+    screen.getByRole('rowheader', { name: 'Ann' });
+  });
+
+  test('“Hide outcomes” takes the marks away, until they are shown again', async () => {
+    await open();
+    await press('More for the gradebook');
+    await press('Hide outcomes');
+    expect(screen.queryByRole('grid')).toBeNull();
+    await press('Show outcomes');
+    screen.getByRole('grid');
+  });
 });
 
 test('switching the gradebook to participation marks leaves the averages unchanged', async () => {
   const { taught } = await open(bookOf([row('Ann', { marks: [{ understanding: 40, participation: 90 }] })]));
   await tick('Participation');
   expect(table()).toEqual([
-    [NAMES, 'Average', 'Participation', 'Meeting 1'],
+    [NAMES, AVERAGE, 'Participation of 1 column', 'Meeting 1'],
     ['Ann', '40', '90', '90'],
   ]);
   expect(taught).toEqual([]);
 });
 
-test('a student’s dialog shows average and attendance, a cell’s shows its two marks, and each leads to the work behind a need', async () => {
-  const sittings = [
-    [1, 'A'],
-    [1, 'B'],
-    [2, 'A'],
-    [3, 'B'],
-    [4, 'A'],
-  ].map(([number, section]) => ({ meeting: number, section, began: 1, held: number < 4 }));
+test('a cell’s dialog shows its two marks, and leads to the work behind a need', async () => {
   const rows = [row('Ann', { section: 'A', marks: [{ understanding: 40, participation: 90 }, null] })];
-  await open(bookOf(rows, [meeting(1), meeting(2)]), { sittings, meeting: 4 });
+  await open(bookOf(rows, [meeting(1), meeting(2)]));
   const figures = () => [...screen.getByRole('dialog').querySelectorAll('dt, dt + dd')].map((one) => one.textContent);
-  async function expectWorkBehindNeed() {
-    await fireEvent.click(await screen.findByRole('button', { name: conceptWords('choosing') }));
-    const work = await screen.findByRole('dialog', { name: `Ann · ${conceptWords('choosing')}` });
-    await waitFor(() => expect(work.textContent).toMatch(/Needs work · 0 of 2 right.*Meeting 1.*Wrong/s));
-    await fireEvent.click(within(work).getByRole('button', { name: 'Close' }));
-  }
-  await fireEvent.click(at(1, 0));
-  await waitFor(() => expect(figures()).toEqual(['Average', '20', 'Attendance', '1 of 2']));
-  await expectWorkBehindNeed();
-  await press('Close');
   await fireEvent.click(at(1, 2));
   await waitFor(() => expect(figures()).toEqual(['Understanding', '40', 'Participation', '90']));
-  await expectWorkBehindNeed();
+  await fireEvent.click(await screen.findByRole('button', { name: conceptWords('choosing') }));
+  const work = await screen.findByRole('dialog', { name: `Ann · ${conceptWords('choosing')}` });
+  await waitFor(() => expect(work.textContent).toMatch(/Needs work · 0 of 2 right.*Meeting 1.*Wrong/s));
+  await fireEvent.click(within(work).getByRole('button', { name: 'Close' }));
   expect(screen.getByRole('dialog').querySelector('details[open]')).toBeNull();
 });
 
-test('one press excuses all of a late joiner’s missed work, and a dropped student isn’t in “Behind” or the mean', async () => {
+test('a dropped student isn’t in “Behind” or the mean', async () => {
   const none = { marks: [null, null] };
   const rows = [
     row('Ann', { marks: [pair(80, 80), pair(80, 80)] }),
     row('Gone', { ...none, unlisted: 's2', dropped: true }),
     row('Late', none),
   ];
-  const { sent } = await open(bookOf(rows, [meeting(1), meeting(2)]));
-  expect(means()[1]).toBe('40');
+  await open(bookOf(rows, [meeting(1), meeting(2)]));
+  expect(spreads()[1]).toBe('40: 2 students, mean 40');
   await tick('Behind (1)');
   expect(
     table()
       .slice(1)
       .map(([name]) => name),
   ).toEqual(['Late']);
-  await press('Late');
-  await press('Excuse these 2');
-  const cells = ['meeting_1', 'meeting_2'].map((column) => ({ column, seen: {}, changes: { excused: true } }));
-  expect(sent('records')).toContainEqual({ command: { type: 'edit', record: 'r-Late', cells } });
 });
 
 describe('a meeting that is still running', () => {
@@ -238,7 +279,7 @@ describe('a meeting that is still running', () => {
 
   test('is flagged in the export dialog for another section’s assistant, who isn’t offered to end it', async () => {
     await open(BOOK, viewAt(2, { otherSection: true, you: { id: 't1', role: 'assistant', sections: ['A'] } }));
-    expect(means()[0]).toBe('Mean of A');
+    expect(spreads()[0]).toBe('A');
     await press('Export grades');
     within(screen.getByRole('group', { name: 'Meeting 1 · B is still running.' })).getByText(
       /Only that section’s instructor/,
@@ -361,7 +402,10 @@ describe('assigning homework', () => {
       const { model } = opened;
       opened.unmount();
       opened.unmount = render(AssignDialog, { model, view: model.view, onclose: vi.fn() }).unmount;
-    } else await fireEvent.click(await screen.findByRole('button', { name: button }));
+    } else {
+      await press('Meeting 1');
+      await fireEvent.click(await screen.findByRole('button', { name: button }));
+    }
     await screen.findByRole('dialog');
     return opened;
   }
@@ -466,7 +510,7 @@ describe('a cell’s dialog', () => {
   test('warns before it discards what was typed, and again after more typing', async () => {
     await open();
     await fireEvent.click(at(2, 5));
-    screen.getAllByText(/Computed: \d+ so far/);
+    screen.getAllByText(/Computed: Begun \(\d+ so far\)/);
     const escape = () => fireEvent(screen.getByRole('dialog'), new Event('cancel', { cancelable: true }));
     expect(await escape()).toBe(true);
     await type(/^Note/, 'Was ill');

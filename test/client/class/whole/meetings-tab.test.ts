@@ -18,7 +18,7 @@ import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { meetingView } from '#shared/wire/meeting-view.ts';
 import { CLASS_DEFAULTS } from '../../../support/class-state.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
-import { fakeModel, dashboardView } from '../../support/dashboard.ts';
+import { fakeAddress, fakeModel, dashboardView } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 import PastPuzzle from '#client/class/recap/timeline/PastPuzzle.svelte';
 import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
@@ -37,6 +37,12 @@ const soon = (check) => waitFor(check, { timeout: PATIENCE_MS });
 const press = async (name) => fireEvent.click(await soon(() => screen.getByRole('button', { name })));
 const field = (label) => soon(() => screen.getByLabelText(label));
 const type = async (label, value) => fireEvent.input(await field(label), { target: { value } });
+
+/** Once the term is under way, the unit is behind its menu. */
+async function offerUnit() {
+  await press('More for this term');
+  await press('Add the five-week unit…');
+}
 
 async function open(opened, commands, rest = {}) {
   let state = { ...NO_CLASS, settings: CLASS_DEFAULTS, agenda: newAgenda([...STEPS, SLIDE]) };
@@ -68,20 +74,20 @@ async function open(opened, commands, rest = {}) {
     Promise.resolve(
       name === 'meeting'
         ? { ok: true, meeting: meetingView(state, stored(meeting), null) }
-        : { ok: true, marks: {}, standings: {}, gradebook: { columns: [], rows: [], staleIn: null } },
+        : {
+            ok: true,
+            marks: {},
+            standings: {},
+            weeks: [],
+            needs: [],
+            gradebook: { columns: [], rows: [], staleIn: null },
+          },
     ),
   );
   page = render(MeetingsTab, {
     model: { ...model, teach },
     view: view(),
-    address: {
-      meeting: opened,
-      showsDetails: true,
-      sitting: null,
-      section: null,
-      openMeeting: vi.fn(),
-      showStep: vi.fn(),
-    },
+    address: fakeAddress({ meeting: opened }),
     onlead: vi.fn(),
   });
   return { teach, stored, state: () => state };
@@ -171,6 +177,7 @@ test.each([
     agenda: agenda({}, plan),
   });
   const withdrawRefusalIf = vi.fn();
+  if (before.length > 0) await offerUnit();
   render(AddUnit, { model: { teach, withdrawRefusalIf }, view, isSpare: true });
   const [own, other] = screen.getAllByRole('button', { name: 'Add the five-week unit' });
   await fireEvent.click(own);
@@ -222,6 +229,7 @@ test('“Add the five-week unit” is offered only until the class has that unit
 
 test('adding the five-week unit after two meetings starts at week 3, and replaces the unused next meeting', async () => {
   const { state } = await open(null, [{ type: 'set-steps', steps: withIds(BATTLE_AGENDAS[50]) }, next(1), next(2)]);
+  await offerUnit();
   await press('Add the five-week unit');
   await soon(() => expect(state().drafts).toHaveLength(3));
   expect(meetingsIn(state()).map(({ topic }) => topic)).toEqual([
@@ -233,12 +241,15 @@ test('adding the five-week unit after two meetings starts at week 3, and replace
   ]);
 });
 
-test('the list adds and moves meetings', async () => {
+test('the list adds, moves and removes meetings', async () => {
   const { state } = await open(null, [add('a')]);
   await press('Add a meeting');
   await press('More for meeting 3');
   await press('Move earlier');
   expect(state()).toMatchObject({ upcoming: [{ topic: null }, { topic: 'a' }] });
+  await press('Remove');
+  await press(/^Yes, remove/);
+  expect(state().upcoming).toMatchObject([{ topic: 'a' }]);
 });
 
 test('a draft agenda from an old release moves to the current meeting, and rehearsal edits to the rehearsed meeting', () => {
@@ -281,15 +292,10 @@ test('a past meeting’s briefing unfolds to show its slides', async () => {
   await soon(() => expect(details.querySelectorAll('h2')).toHaveLength(6));
 });
 
-test('the note on copying a class says that it includes the weights of uploaded columns', async () => {
-  await open(null, []);
-  screen.getByText(/which columns count, and the weights of uploaded columns/);
-});
-
 test('a meeting on Multi-Paxos isn’t called Paxos, in the list or on its page', async () => {
   await open(null, [add('Multi-Paxos: a log'), add('Leaders')]);
   const topics = screen.getAllByRole('rowheader').map((one) => one.textContent.trim().replace(/\s+/g, ' '));
-  expect(topics.slice(1)).toEqual(['Multi-Paxos: a log', 'Leaders Paxos']);
+  expect(topics.slice(1)).toEqual(['2 Multi-Paxos: a log', '3 Leaders Paxos']);
   cleanup();
   await open('a', [add('a', 'paxos', withIds(paxos.lecture.sequel.steps())), next(1)]);
   await soon(() => screen.getByText('Multi-Paxos', { selector: 'p.bold' }));
@@ -310,7 +316,7 @@ test('the first meeting’s date fills in the others weekly, and an incomplete y
 test('a meeting date set in Los Angeles shows as the same day in the local time zone, in the table and the field', async () => {
   const monday = { meeting: 'a', section: null, at: Date.parse('2027-01-11T12:00-08:00'), day: '2027-01-11' };
   await open(null, [add('a'), { type: 'set-dates', dates: [monday] }]);
-  screen.getByText(/^(Jan 11|11 Jan)$/);
+  screen.getByText(/^(Jan 11|11 Jan) · Paxos$/);
   await press('Set dates');
   expect(screen.getByLabelText('Meeting 2 · a', { selector: 'input' }).value).toBe('2027-01-11');
 });

@@ -12,7 +12,7 @@ import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { PAXOS_QUESTIONS } from '../../../support/class-state.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
-import { dashboardView, fakeModel } from '../../support/dashboard.ts';
+import { dashboardView, fakeAddress, fakeModel } from '../../support/dashboard.ts';
 import { bookOf, homework, pair, row } from '../../support/gradebook.ts';
 import { begin, end, press } from '../../support/sessions-board.ts';
 
@@ -64,7 +64,7 @@ describe('a mark’s dialog', () => {
       return { ok: true, records: [], gradebook: bookOf(server.rows(ann), [homework(1)]) };
     };
     request.mockImplementation((name, payload) => Promise.resolve(answer(name, payload)));
-    const { rerender } = render(MarksTab, { model, view });
+    const { rerender } = render(MarksTab, { address: fakeAddress(), model, view });
     await fireEvent.click((await screen.findByRole('grid')).querySelector('tbody td:last-child button'));
     const tell = () => rerender({ view: { ...view, records: { ...view.records, changes: 1 } } });
     return { server, tell };

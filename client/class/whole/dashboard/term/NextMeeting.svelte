@@ -25,7 +25,6 @@
   }
   let { model, view, address, next, onstart, onadd }: Props = $props();
 
-  const uid = $props.id();
   const { meeting, isLive } = $derived(next);
   const summary = $derived(view.meetings[meeting - 1]);
   const watched = untrack(() => summary && watchMeeting(model, () => view, summary.key, {}));
@@ -52,10 +51,10 @@
   }
 </script>
 
-<section class="on-valley pad-4 stack-3 one-column breaks" aria-labelledby={uid}>
+<section class="on-valley pad-4 stack-3 one-column breaks" aria-label={m.meetings_next_heading()}>
   <header class="stack-1">
     <p class="facts small"><bdi>{facts.join(' · ')}</bdi></p>
-    <h2 class="heading-5" id={uid}><bdi>{summary ? meetingTitle(view, summary) : m.meetings_none_planned()}</bdi></h2>
+    <h2 class="heading-5"><bdi>{summary ? meetingTitle(view, summary) : m.meetings_none_planned()}</bdi></h2>
   </header>
   {#if summary === undefined}
     {#if mayEdit}

@@ -77,6 +77,19 @@ test('a meeting’s recap has the mean of the exit tickets that count', async ()
   expect(recap.steps.flatMap(({ result }) => result ?? [])).toEqual([{ of: 'ticket', mean: 100, count: 1 }]);
 });
 
+test.each([
+  ['an override', { understanding: 70 }, [{ of: 'ticket', mean: 70, count: 1 }]],
+  ['an excuse', { excused: true }, []],
+])('a meeting’s recap follows %s, as the gradebook’s mean does', async (_, changes, results) => {
+  const { term, known } = await twoDevices();
+  await term.ticket(known, ALL_RIGHT);
+  await term.nextMeeting();
+  const command = { type: 'edit', record: 'r1', cells: [{ column: 'meeting_1', seen: {}, changes }] };
+  accepted(await term.instructor.request('records', { command }));
+  const { recap } = accepted(await term.instructor.request('recap', { meeting: 1 }));
+  expect(recap.steps.flatMap(({ result }) => result ?? [])).toEqual(results);
+});
+
 describe('the dashboard', () => {
   test('reports a failed exit ticket once, and only if it is the try that counts', async () => {
     const { term, known, unknown, settle } = await twoDevices();
