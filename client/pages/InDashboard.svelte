@@ -38,7 +38,7 @@
   import RecordNotices from '../class/people/records/RecordNotices.svelte';
   import type { StudentFilter } from '../class/whole/dashboard/students/student-list.ts';
   import { rehearsalOf } from '../class/meetings/rehearsal/rehearsal.ts';
-  import { gameWords } from '../class/meetings/games/session-words.ts';
+  import { playedGameTitle } from '../class/meetings/games/session-words.ts';
   import { DashboardAddress } from '../class/base/dashboard-address.ts';
   import { provideCast } from '../ui/parts/cast.ts';
   import { listed } from '../ui/words/text.ts';
@@ -91,11 +91,6 @@
 
   function debriefOf(room: string | null) {
     return room === null ? model.debrief : model.rooms.get(room)?.debrief;
-  }
-
-  function nameOf(session: string): string {
-    const game = view?.played.find((one) => one.session === splitInstanceId(session).game);
-    return view && game ? gameWords(game, view) : '';
   }
 
   function lead(session: string, room: string | null, from?: DebriefPosition): void {
@@ -218,7 +213,7 @@
             <LeadDebrief
               {debrief}
               session={presented.session}
-              name={nameOf(presented.session)}
+              name={playedGameTitle(view, splitInstanceId(presented.session).game)}
               isNameless={hidden.names}
               onleave={() => address.leadNoMore()}
             />

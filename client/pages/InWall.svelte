@@ -22,7 +22,7 @@
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import { StepNavigator } from '../class/meetings/agenda/step-navigator.svelte.ts';
   import { stepTimeLeft } from '../class/meetings/step-times.ts';
-  import { shortGameWords } from '../class/meetings/games/session-words.ts';
+  import { playedGameTitle } from '../class/meetings/games/session-words.ts';
   import WallCode from '../class/meetings/projector/WallCode.svelte';
   import RehearsalBadge from '../class/meetings/rehearsal/RehearsalBadge.svelte';
   import { rehearsalOf } from '../class/meetings/rehearsal/rehearsal.ts';
@@ -85,11 +85,6 @@
     };
   });
 
-  function nameOf(session: string): string {
-    const game = view?.played.find((one) => one.session === session);
-    return view === null || game === undefined ? '' : shortGameWords(game, view);
-  }
-
   /** A debrief led with the clicker ends when the agenda's step changes. */
   const at = $derived(step?.id);
   $effect(() => {
@@ -119,7 +114,7 @@
             <WallReplay
               debrief={model.debrief}
               {session}
-              name={withFortName(nameOf(splitInstanceId(cursor.session).game), session)}
+              name={withFortName(playedGameTitle(view, splitInstanceId(cursor.session).game), session)}
             />
           {/snippet}
         </OpenDebrief>

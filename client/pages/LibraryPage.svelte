@@ -9,6 +9,7 @@
   import { deleteGames } from '../replay/library/delete-games.ts';
   import { library } from '../replay/library/library.ts';
   import SessionCard from '../replay/viewer/SessionCard.svelte';
+  import { refreshClassCopies } from '../replay/library/class-copies.ts';
   import { listClassGames } from '../replay/library/class-games.ts';
   import {
     hasMistakes,
@@ -90,9 +91,14 @@
       isSearching = false;
     }
   }
-  void load();
+  async function refreshStored(): Promise<void> {
+    await load();
+    await refreshClassCopies();
+    await load();
+  }
+  void refreshStored();
   void loadClasses();
-  if (awaitedGames().length > 0) void fetchAwaited(protocols).then(load, load);
+  if (awaitedGames().length > 0) void fetchAwaited(protocols).then(refreshStored, refreshStored);
 
   $effect(() => {
     history.replaceState({ ...history.state, search: text }, '');
@@ -127,7 +133,7 @@
 </script>
 
 <!-- Another tab may have stored or deleted a session. -->
-<svelte:window onfocus={() => void load()} ononline={() => void loadClasses()} />
+<svelte:window onfocus={() => void refreshStored()} ononline={() => void loadClasses()} />
 
 <Page title={m.library_title()}>
   <div class="page-body medium stack-5">
@@ -174,7 +180,8 @@
           <ul class="stack-2">
             {#each found.slice(0, count) as card (card.id)}
               {const ondelete = $derived((name: string) => void remove([card], () => m.library_deleted({ name })))}
-              <SessionCard {card} ondelete={card.isRemote ? undefined : ondelete} onempty={() => empty.add(card.id)} />
+              <!-- A game that its class lists would stay in the list, so only the dashboard deletes it. -->
+              <SessionCard {card} ondelete={card.listed ? undefined : ondelete} onempty={() => empty.add(card.id)} />
             {/each}
           </ul>
           {#if found.length > count}

@@ -4,6 +4,7 @@
   import { findFullestGame } from '../replay/library/whole-game.ts';
   import { m } from '#messages';
   import FlawNote from '../replay/judge/FlawNote.svelte';
+  import { refreshedCard } from '../replay/library/class-copies.ts';
   import { withLessonTitle } from '../replay/library/lesson-title.ts';
   import { library } from '../replay/library/library.ts';
   import { sessionTitle } from '../replay/library/words.ts';
@@ -41,13 +42,16 @@
     if (kept === null) return openGameCopy() ? new Promise<never>(() => undefined) : null;
     const credential = dashboardCredential(kept.card);
     const [card, opened, team] = await Promise.all([
-      withLessonTitle(protocols, library, kept.card),
+      withLessonTitle(protocols, library, kept.card).then((titled) =>
+        kept.isFetched ? titled : refreshedCard(titled),
+      ),
       openSession(protocols, kept.body),
       credential &&
         import('../class/meetings/games/team-replay.ts').then(({ fetchTeamReplay }) =>
           fetchTeamReplay(credential, sessionOf(kept.card)),
         ),
     ]);
+    if (card === null) return null;
     if (kept.insteadOf !== undefined && opened.ok) readdress(wanted, card.id, opened.session, kept.insteadOf);
     shown = card;
     const game = { card, body: kept.body, opened, id: kept.isFetched ? null : card.id };
@@ -85,7 +89,7 @@
     {#key result}
       <OpenSession
         id={result.id}
-        name={result.team?.title ?? sessionTitle(protocols, result.card)}
+        name={sessionTitle(protocols, result.card)}
         {session}
         names={result.names}
         blocked={result.team?.blocked}

@@ -2,7 +2,7 @@
  * A class's games, for Past games. These are plain requests, because entering the class would mark a student as present,
  * and count as an instructor's visit, which delays the class's expiry.
  */
-import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
+import { findClassGame, titleFieldsOf } from '#shared/class/meetings/rooms/games.ts';
 import { teacherByToken } from '#shared/class/people/students.ts';
 import { nameIn } from '#shared/class/people/records/records.ts';
 import { personSeated, type Seated } from '#shared/engine/game/events.ts';
@@ -17,6 +17,7 @@ import type {
   ClassGame,
   ClassGames,
   GameSearchFacts,
+  GameTitles,
   SharedLog,
   ListedGame,
   ShareRequests,
@@ -107,5 +108,18 @@ export async function openGame(
   const seat = sight === 'red' ? null : sight;
   if (!everything && seat === null) return refused('record-closed');
   const view = await finishedGameView(request.session, everything ? null : seat, sharing);
-  return 'ok' in view ? view : { ...view, room: played.room, lesson: played.lesson, place: sight };
+  const { room, lesson } = played;
+  return 'ok' in view ? view : { ...view, room, lesson, place: sight, title: titleFieldsOf(played) };
+}
+
+/** It reads no game, so a whole class can ask at once. */
+export async function gameTitles(
+  { code, token, sessions }: ShareRequests['shares/titles'],
+  sharing: ShareDeps,
+): Promise<GameTitles | Refused> {
+  const classroom = await sharing.classes.find(code);
+  if (classroom === null || classroom.whoHas(hashToken(token)) === null) return refused('bad-token');
+  const stored = new Map(classroom.state.games.filter(({ gone }) => !gone).map((game) => [game.session, game]));
+  const games = sessions.map((session) => stored.get(session));
+  return { titles: games.map((game) => (game === undefined ? null : titleFieldsOf(game))) };
 }

@@ -17,7 +17,7 @@ import type { RateLimits, SuccessLimiter } from '../limits/rate-limiters.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
 import type { Priority } from '../limits/scheduler.ts';
 import { peerOf, type ClientAddressOf } from '../system/client-address.ts';
-import { listGames, openGame } from './class-games.ts';
+import { gameTitles, listGames, openGame } from './class-games.ts';
 import { RESTORE_REQUEST, restoreKeyring, SAVE_REQUEST, saveKeyring } from './keyring.ts';
 import { makeLink, shareOfferFor, openSignedLink, type ShareDeps } from './replay-links.ts';
 import { servePictures, uploadPicture } from './pictures.ts';
@@ -166,6 +166,7 @@ export function createRoutes(options: RoutesOptions): Router {
   postShare('shares', rateLimits.linksMade, (payload) => makeLink(payload, share));
   postShare('shares/games', rateLimits.linksOpened, (payload) => listGames(payload, share));
   postShare('shares/game', rateLimits.linksOpened, (payload) => openGame(payload, share));
+  postShare('shares/titles', rateLimits.linksOpened, (payload) => gameTitles(payload, share));
   postShare('shared', rateLimits.linksOpened, ({ link }) => openSignedLink(link, share));
 
   const failed: ErrorRequestHandler = (

@@ -7,7 +7,8 @@ import type { TaughtStep } from '../class/recap/taught-steps.ts';
 import type { WorthShowing } from '../class/recap/worth-showing.ts';
 import type { ClassGameEntry } from '../class/meetings/rooms/types.ts';
 
-export interface RecapGame extends GameDigest, Pick<ClassGameEntry, 'session' | 'at' | 'battle' | 'night'> {
+export interface RecapGame
+  extends GameDigest, Pick<ClassGameEntry, 'session' | 'at' | 'battle' | 'night' | 'gameNumber'> {
   /** The number of its room. */
   readonly room: number;
 }

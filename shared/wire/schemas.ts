@@ -423,7 +423,8 @@ export function requestSchemas(protocols: BaseProtocols) {
     /** The presenter's position in the debrief, for the whole class or for this room. Null: nobody presents any more. */
     lead: v.strictObject({ cursor: v.nullable(cursor), room: v.exactOptional(code) }),
     follow: v.strictObject({ stance: v.picklist(FOLLOWER_STATES), room: v.exactOptional(code) }),
-    debrief: v.strictObject({ room: v.exactOptional(code) }),
+    /** The record of the game that is being presented. With `putRight`, that of the game which a debrief shows put right. */
+    debrief: v.strictObject({ room: v.exactOptional(code), putRight: v.exactOptional(v.literal(true)) }),
   } as const;
 }
 

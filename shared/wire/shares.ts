@@ -1,5 +1,6 @@
 /** Replay links, over plain HTTP. Creating one needs a token for the game's room or class, and opening it needs nothing. */
 import * as v from 'valibot';
+import type { GameTitleFields } from '../class/meetings/rooms/types.ts';
 import { seat } from '../engine/game/schemas.ts';
 import type { Seat } from '../engine/game/seats.ts';
 import type { Quadrant } from '../engine/game/verdict.ts';
@@ -11,6 +12,9 @@ import type { PlayerLog } from '../engine/replay/perspective.ts';
 export const SHARE_DAYS = [1, 7, 30] as const;
 export type ShareDays = (typeof SHARE_DAYS)[number];
 
+/** The most games that one request for titles may name. */
+export const MAX_TITLES = 200;
+
 const asking = { code, token, session: sessionIdSchema };
 
 export const SHARES = {
@@ -21,6 +25,8 @@ export const SHARES = {
   /** Lists the games of a class that this token may open, and opens one of them. `describe` adds an `about` to each. */
   'shares/games': v.strictObject({ code, token, describe: v.optional(v.picklist(['latest', 'all'])) }),
   'shares/game': v.strictObject(asking),
+  /** Asks about the games of a class that a browser has stored. */
+  'shares/titles': v.strictObject({ code, token, sessions: v.pipe(v.array(sessionIdSchema), v.maxLength(MAX_TITLES)) }),
   /** Opens a link. All invalid links get the same response. */
   shared: v.strictObject({ link: v.string() }),
 } as const;
@@ -65,12 +71,19 @@ export interface ClassGames {
 }
 
 /** `place`: where the asker played. */
-export type ClassGame = SharedLog & Pick<PlayedGame, 'room' | 'lesson'> & { readonly place: Seat | 'red' | null };
+export type ClassGame = SharedLog &
+  Pick<PlayedGame, 'room' | 'lesson'> & { readonly place: Seat | 'red' | null; readonly title: GameTitleFields };
+
+export interface GameTitles {
+  /** In the order of the request. Null for a game that the class no longer has. */
+  readonly titles: readonly (GameTitleFields | null)[];
+}
 
 export interface ShareAnswers {
   readonly 'shares/offer': ShareOptions;
   readonly shares: ShareLink;
   readonly 'shares/games': ClassGames;
   readonly 'shares/game': ClassGame;
+  readonly 'shares/titles': GameTitles;
   readonly shared: OpenedShare;
 }

@@ -1,5 +1,6 @@
 /** Stores the current tab and the open room, meeting or column in the URL, so they survive a reload and Back. */
 import { goBack, queryParam, setTabQuery } from '../../platform/browser/navigation.ts';
+import { RECAP_FIELDS } from './recap-path.ts';
 import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
 
 export const TABS = ['teach', 'meetings', 'students', 'marks', 'settings'] as const;
@@ -93,12 +94,8 @@ export class DashboardAddress {
   }
 
   get #openMeeting(): Readonly<Record<string, string>> {
-    const { meeting, sitting, section } = this;
-    return {
-      ...meetingField(meeting),
-      ...(section !== null && { section }),
-      ...(sitting !== null && { sitting: String(sitting) }),
-    };
+    const fields = ['meeting', 'section', 'sitting', ...RECAP_FIELDS].map((name) => [name, queryParam(name)] as const);
+    return Object.fromEntries(fields.flatMap(([name, value]) => (value === null ? [] : [[name, value]])));
   }
 
   /** The id of the gradebook's column that is open on the Marks tab. */

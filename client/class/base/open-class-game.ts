@@ -10,7 +10,25 @@ export async function openClassGame(
   session: string,
 ): Promise<ReplayedGame<FullSession>> {
   const reply = await withRetry(() => model.request('session', { session, unjudged: true }));
-  const opened = reply.ok ? await openRecord(protocols, reply.text) : null;
-  if (!reply.ok || reply.ended === null || !opened?.ok) throw new Error(`failed to open game ${session}`);
+  return replayOf(protocols, session, reply.ok && reply.ended !== null ? reply.text : null);
+}
+
+/** The same for a student, who may fetch another room's game only while a debrief shows it put right. */
+export async function openGamePutRight(
+  protocols: ReplayProtocols,
+  model: Pick<ClassModel, 'request'>,
+  session: string,
+): Promise<ReplayedGame<FullSession>> {
+  const reply = await withRetry(() => model.request('debrief', { putRight: true }));
+  return replayOf(protocols, session, reply.ok && reply.session === session ? reply.text : null);
+}
+
+async function replayOf(
+  protocols: ReplayProtocols,
+  session: string,
+  text: string | null,
+): Promise<ReplayedGame<FullSession>> {
+  const opened = text === null ? null : await openRecord(protocols, text);
+  if (!opened?.ok) throw new Error(`failed to open game ${session}`);
   return new ReplayedGame(opened.session);
 }

@@ -1,5 +1,7 @@
 /** Lets a list of evidence open the game behind a move, without knowing how its reader may fetch that game. */
 import { getContext, setContext } from 'svelte';
+import { titleFieldsOf } from '#shared/class/meetings/rooms/games.ts';
+import type { PlayedGame } from '#shared/wire/class-view.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import type { RoomModel } from '../../game/model/room-model.svelte.ts';
 import { goToReplay } from '../../platform/browser/navigation.ts';
@@ -61,16 +63,16 @@ export function fetchSession(request: ClassModel['request'], session: string): P
 async function storeAndOpen(
   model: Pick<ClassModel, 'request'>,
   code: string,
-  { session, room }: { readonly session: string; readonly room: string },
+  game: PlayedGame,
   go: (id: string) => Promise<unknown>,
 ): Promise<string | null> {
   const [reply, { library }, { storeRecord }] = await Promise.all([
-    fetchSession(model.request, session),
+    fetchSession(model.request, game.session),
     import('../../replay/library/library.ts'),
     import('../../replay/library/store-session.ts'),
   ]);
   if (!reply.ok) return refusalWords(reply);
-  const from = { origin: 'class', name: room, codes: [room, code] } as const;
+  const from = { origin: 'class', name: game.room, codes: [game.room, code], title: titleFieldsOf(game) } as const;
   if (reply.verdict !== null) await go(await storeRecord(library, reply.text, reply.verdict, from));
   return null;
 }

@@ -40,7 +40,7 @@
           student !== null && wordsOf({ ...mark, session: target.session }),
           m.dawn_sentence({ words: markWords(shown.kindOf(mark), mark.rule, game.result) }),
         ])}
-        where={gameWords(recap, game, target.session)}
+        where={gameWords(game, target.session)}
         isCurrent={shown.target?.session === target.session && shown.target.seq === target.seq}
         onopen={() => ongo(target)}
       />

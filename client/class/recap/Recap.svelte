@@ -10,7 +10,8 @@
   import { Debrief } from './model/debrief.svelte.ts';
   import MarkFilter from './MarkFilter.svelte';
   import MarkList from './MarkList.svelte';
-  import type { RecapTarget } from './model/target.ts';
+  import { syncAddress } from './model/sync-address.svelte.ts';
+  import { withoutDeletedGames, type RecapTarget } from './model/target.ts';
   import { RecapState } from './model/recap-state.svelte.ts';
   import RecapGame from './RecapGame.svelte';
   import RecapTimeline from './timeline/RecapTimeline.svelte';
@@ -29,7 +30,10 @@
   let { model, view, meeting, recap, onlead, onteach, children }: Props = $props();
 
   const protocols = offeredProtocols();
-  const shown = untrack(() => new RecapState(protocols, view.code, () => recap));
+  /** While games are on, the recap is fetched only now and then, but a deleted game goes at once. */
+  const current = $derived(withoutDeletedGames(recap, view.played));
+  const shown = new RecapState(protocols, () => current);
+  const saveAddress = syncAddress(shown);
   const debrief = untrack(() => new Debrief(model, () => view, { meeting, section: recap.sitting.section }));
   provideCast(() => view.meetings[meeting - 1] ?? {});
 
@@ -46,13 +50,14 @@
   }
 </script>
 
+{#if shown.isGameGone}<p class="small muted" role="status">{m.recap_game_gone()}</p>{/if}
 {#if target === null || game === undefined}
   <RecapTimeline {model} {view} {meeting} {shown} ongo={go} />
   {@render children()}
 {:else}
   <div class="recap">
     <div class="stage" bind:this={stage}>
-      <RecapGame {model} {view} {shown} {debrief} {target} {game} {wordsOf} {onlead} />
+      <RecapGame {model} {view} {shown} {debrief} {target} {game} {wordsOf} {onlead} onleave={saveAddress} />
     </div>
     <div class="side">
       {#if !hidden.outcomes}<MarkFilter {shown} ongo={(to: RecapTarget) => (shown.target = to)} />{/if}

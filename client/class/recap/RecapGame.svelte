@@ -5,6 +5,7 @@
   import { m } from '#messages';
   import { playableProtocols } from '../../protocol.ts';
   import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
+  import PicturePicker from '../../replay/viewer/PicturePicker.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
   import Later from '../../ui/parts/Later.svelte';
   import WithViewer from '../../ui/parts/WithViewer.svelte';
@@ -31,33 +32,33 @@
     game: RecapGame;
     wordsOf: WrongMoveWords;
     onlead: (session: string, from?: DebriefPosition) => void;
+    /** Called before the full replay or a presentation replaces the recap. */
+    onleave: () => void;
   }
-  let { model, view, shown, debrief, target, game, wordsOf, onlead }: Props = $props();
+  let { model, view, shown, debrief, target, game, wordsOf, onlead, onleave }: Props = $props();
 
   const uid = $props.id();
   const viewers = playableProtocols();
   const protocols = dashboardProtocols();
   const replays = providedReplays();
   const id = $derived(target.session);
-  const name = $derived(gameWords(shown.recap, game));
+  const name = $derived(gameWords(game));
   const played = $derived(view.played.find(({ session }) => session === game.session));
   let player = $state<{ here: () => Record<'at' | 'before', DebriefPosition> }>();
   let error = $state<string | null>(null);
 
   async function openFull(): Promise<void> {
-    const seq = player?.here().at.seq ?? 0;
-    shown.target = { session: id, seq };
-    error = (await replays(id)?.(seq)) ?? null;
+    onleave();
+    error = (await replays(id)?.(player?.here().at.seq ?? 0)) ?? null;
   }
 
   function lead(): void {
-    const { at, before } = player?.here() ?? {};
-    shown.target = { session: id, seq: at?.seq ?? 0 };
-    onlead(id, before);
+    onleave();
+    onlead(id, player?.here().before);
   }
 
   async function remove(): Promise<void> {
-    error = (await deleteGame(model.request, game)) ? null : m.keep_not_deleted({ games: name });
+    error = (await deleteGame(model.request, view.code, game)) ? null : m.keep_not_deleted({ games: name });
   }
 </script>
 
@@ -82,6 +83,7 @@
       </b>
     {/if}
     <div class="acts line-0">
+      <PicturePicker bind:shown={shown.picture} roomy={false} />
       <button class="button plain" onclick={() => void openFull()}>{m.recap_full_replay()}</button>
       {#if !view.otherSection}<button class="button plain" onclick={lead}>{m.recap_present()}</button>{/if}
       {#if played !== undefined}

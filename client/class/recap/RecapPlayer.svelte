@@ -98,16 +98,25 @@
     return events.findLast((event) => event.at <= (at ?? Infinity))?.seq ?? 0;
   }
 
+  /** A target that was picked by its outcome would give that away. */
+  const start = $derived(hidden.outcomes && !target.isVeiled ? { session: target.session, seq: 0 } : target);
+  let startSeq = $state(0);
   $effect.pre(() => {
-    const to = { ...target, ...(hidden.outcomes && { seq: 0 }) };
+    void start;
     untrack(() => {
-      head.go(seqOf(to));
-      if (to.plays) head.play(position.halts);
+      head.go(seqOf(start));
+      startSeq = head.seq;
+      if (target.plays) head.play(position.halts);
     });
   });
 
   $effect(() => {
     shown.moment = head.moment;
+  });
+  $effect(() => {
+    const isAtStart = head.seq === startSeq && start.seq !== undefined;
+    const here = isAtStart ? start : { session: target.session, seq: head.seq };
+    shown.moved = { ...here, ...(hidden.outcomes && { isVeiled: true }) };
   });
 
   let wasPlaying = false;
@@ -133,17 +142,23 @@
   {/if}
 {/snippet}
 
-<Player {game} led={hidden.outcomes} caption={stopped && stop}>
-  {#snippet picture()}
-    <OverviewDiagram
-      index={session.index}
-      seq={head.seq}
-      moment={head.moment}
-      veiled
-      {focus}
-      onpick={(seq: number) => head.go(seq)}
-    />
-  {/snippet}
+{#snippet diagram()}
+  <OverviewDiagram
+    index={session.index}
+    seq={head.seq}
+    moment={head.moment}
+    veiled
+    {focus}
+    onpick={(seq: number) => head.go(seq)}
+  />
+{/snippet}
+
+<Player
+  {game}
+  led={hidden.outcomes}
+  caption={stopped && stop}
+  picture={shown.picture === 'diagram' ? diagram : undefined}
+>
   {#if debrief.isOffered}
     <div class="include" style:visibility={canInclude ? null : 'hidden'}>
       <IncludeBox {debrief} moment={moment ?? { session: header.id, seq: 0, seat: 'A1' }} name={m.recap_this_move()} />

@@ -8,7 +8,6 @@
   import { listed } from '../../ui/words/text.ts';
   import type { DashboardProps } from '../base/class-model.svelte.ts';
   import { hidden } from '../base/hidden.svelte.ts';
-  import { MINUTES_FOR_EACH } from './model/debrief-steps.ts';
   import type { Debrief } from './model/debrief.svelte.ts';
   import IncludeBox from './IncludeBox.svelte';
   import MomentPreview from './MomentPreview.svelte';
@@ -34,7 +33,7 @@
       (moment) => gameAt(recap, moment.session) && !recap.moments.some(({ origin }) => isSameMoment(origin, moment)),
     ),
   );
-  const count = $derived(debrief.moments.length);
+  const count = $derived(debrief.isNow && debrief.when === 'over' ? 0 : debrief.moments.length);
   let previewed = $state.raw<GameMoment | null>(null);
 
   function titleOf({ origin, concept, erring }: RecapMoment): string {
@@ -53,7 +52,7 @@
     const game = gameAt(recap, session);
     const names = (students ?? game?.seats[seat] ?? []).flatMap((student) => shown.nameOf(student) ?? []);
     const who = names.length === 0 ? cast.sentence(cast.seat(seat)) : listed(names);
-    return game === undefined ? who : `${who} · ${gameWords(recap, game, session)}`;
+    return game === undefined ? who : `${who} · ${gameWords(game, session)}`;
   }
 
   async function showNow(): Promise<void> {
@@ -96,11 +95,11 @@
         {#if count === 0}
           {debrief.isNow ? m.recap_include_now() : m.recap_include_next({ meeting: debrief.meeting })}
         {:else}
-          {const facts = $derived({ count, minutes: MINUTES_FOR_EACH * count, meeting: debrief.meeting })}
+          {const facts = $derived({ count, minutes: debrief.minutes, meeting: debrief.meeting, when: debrief.when })}
           <b>{debrief.isNow ? m.recap_included_now(facts) : m.recap_included_next(facts)}</b>
         {/if}
       </p>
-      {#if debrief.isNow && count > 0 && view.agenda.games !== 'on'}
+      {#if debrief.isNow && count > 0 && debrief.when !== 'now' && view.agenda.games !== 'on'}
         <button class="button" onclick={() => void showNow()}>{m.recap_show_now()}</button>
       {:else if count > 0}
         <button class="button" onclick={onteach}>{m.recap_to_teach()}</button>

@@ -2,6 +2,7 @@
   import { onMount, tick, untrack } from 'svelte';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
   import { m } from '#messages';
+  import { refreshedCard } from '../../replay/library/class-copies.ts';
   import { library } from '../../replay/library/library.ts';
   import { openStored } from '../../replay/library/store-session.ts';
   import ShareButton from '../../replay/library/share/ShareButton.svelte';
@@ -48,7 +49,9 @@
     const fort = model.replay?.fort ?? null;
     position = (fort === null ? fortEventOf(session, seq) : null) ?? { fort, seq };
     if (position.fort !== fort && replayInAddress() === id) addReplayToAddress(id, position.fort);
-    return { kept, session, name: sessionTitle(protocols, kept.card), names: playerNamesOf(kept.card) };
+    // The replay doesn't wait for the title of a class's game.
+    void refreshedCard(kept.card).then((titled) => (card = titled ?? card));
+    return { kept, session, names: playerNamesOf(kept.card) };
   }
 
   const replayOf = (session: Session) =>
@@ -99,7 +102,8 @@
 {/if}
 {#await opening}
   <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
-{:then { kept, session, name, names }}
+{:then { kept, session, names }}
+  {const name = $derived(sessionTitle(protocols, card ?? kept.card))}
   <WithProtocol of={settingOf(session)} full>
     <ByFort {session} {names} status={countdown} fort={position.fort} onselect={select}>
       {#snippet children(shown)}

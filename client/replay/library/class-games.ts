@@ -1,4 +1,5 @@
 /** The games of the classes that this browser teaches or attends. They are fetched each time, and never stored. */
+import { titleFieldsOf } from '#shared/class/meetings/rooms/games.ts';
 import type { ClassGame, ClassGames } from '#shared/wire/shares.ts';
 import { HAS_SERVER } from '../../platform/browser/base.ts';
 import { keysUnder } from '../../platform/browser/storage.ts';
@@ -33,7 +34,7 @@ export async function listClassGames(
     const { name, rehearsal } = reply;
     return Promise.all(
       reply.games.map(async ({ about: described, ...game }): Promise<PastGame> => {
-        const card = await cardOf(protocols, code, game.session, game);
+        const card = await cardOf(protocols, code, game.session, { ...game, title: titleFieldsOf(game) });
         const { times = [], players = [], ...subject } = described ?? {};
         const about = { codes: [game.room, code], times, rules: [], size: 0 };
         const listed = { ...game, code, name, rehearsal, students: described && (showsNames ? players : []) };
@@ -71,10 +72,10 @@ async function cardOf(
   protocols: RoomProtocols,
   code: string,
   id: string,
-  { room, lesson }: Pick<ClassGame, 'room' | 'lesson'>,
+  { room, lesson, title }: Pick<ClassGame, 'room' | 'lesson' | 'title'>,
 ): Promise<SessionSummary> {
-  const title = lesson === null ? null : await builtInTitle(protocols, lesson).catch(() => null);
+  const lessonTitle = lesson === null ? null : await builtInTitle(protocols, lesson).catch(() => null);
   const about = { codes: [room, code], times: [], rules: [], size: 0 };
   const unjudged = { seat: null, armies: 0, events: 0, ended: true, outcome: null, quadrant: null };
-  return { id, origin: 'class', name: room, lesson: title, savedAt: 0, about, ...unjudged };
+  return { id, origin: 'class', name: room, lesson: lessonTitle, title, savedAt: 0, about, ...unjudged };
 }

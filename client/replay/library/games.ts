@@ -60,8 +60,8 @@ export function mergeClassGames(stored: readonly PastGame[], ofClasses: readonly
   const remote = new Map(ofClasses.map((game) => [game.id, game]));
   const idOf = (game: PastGame): string => (game.seat === null ? game.id : sessionOf(game));
   const merged = stored.map((game) => {
-    const { listed } = remote.get(idOf(game)) ?? {};
-    return listed ? { ...game, listed, savedAt: listed.at ?? game.savedAt } : game;
+    const { listed, title } = remote.get(idOf(game)) ?? {};
+    return listed && title ? { ...game, listed, title, savedAt: listed.at ?? game.savedAt } : game;
   });
   for (const game of stored) remote.delete(idOf(game));
   return [...merged, ...remote.values()];

@@ -42,15 +42,8 @@ function versusTitle({ players = [], place, versus, night }: PastGame): string |
   return m.library_red_ended({ name, winner: versus === undefined ? 'unknown' : (versus.winner ?? 'stopped') });
 }
 
-/** In a class's meeting, "Room 2: The slow road". */
 export function gameTitle(protocols: readonly Offered[], game: PastGame): string {
-  const { roomNumber: number, battle, night } = game.listed ?? {};
-  if (number === undefined) return versusTitle(game) ?? sessionDisplayName(protocols, game);
-  const room = m.board_room({ number });
-  const subject = gameSubjectWords(protocols, game);
-  if (subject !== null) return m.library_in_room({ room, subject });
-  if (battle !== undefined) return m.discuss_battle({ room, battle });
-  return night === undefined ? room : m.keep_night({ room, night });
+  return (game.title === undefined ? versusTitle(game) : null) ?? sessionDisplayName(protocols, game);
 }
 
 /** "Today, with Bo and Eve", or "Jan 4, Distributed Systems, Meeting 1". */
@@ -99,21 +92,40 @@ export function campaignStars(games: GameGroup): { readonly stars: number; reado
   return { stars, most: STARS_A_NIGHT * (last.length - (last.first ?? 1) + 1) };
 }
 
-const searchable = (text: string): string => plainKey(plainText(text));
+const searchable = (text: string): string => plainKey(plainText(text)).replaceAll(',', ' ').replaceAll(/\s+/g, ' ');
+
+/** A word, with any number that follows it. Chinese has no spaces, so there a number also ends its word. */
+const TERM = /\p{sc=Han}+(?: ?\d+(?![\w:]))?|[^\s\p{sc=Han}]+(?: \d+(?![\w:]))?/gu;
+
+/** A number belongs to the word before it, or "room 2, battle 3" would find every game that has a 2 and a 3. */
+function hasTerm(text: string, term: string): boolean {
+  const [, word, number] = /^(.*\p{sc=Han}|.*(?= )) ?(\d+)$/u.exec(term) ?? [];
+  if (word === undefined) return text.includes(term);
+  return text
+    .split(word)
+    .slice(1)
+    .some((after) => /^ ?(\d+)/.exec(after)?.[1] === number);
+}
 
 /** The games that match every word by title, protocol, result, code, time, player or rule, ignoring case and accents. */
 export function searchGames(protocols: readonly Offered[], games: GameGroup, text: string): readonly PastGame[] {
-  const words = searchable(text).split(/\s+/).filter(Boolean);
+  const words = searchable(text).match(TERM) ?? [];
   if (words.length === 0) return games;
   const occasion = gameGroupTitle(games);
   return games.filter((game) => {
     const { id, name, quadrant, players = [], about } = game;
     const { cast } = protocolIn(protocols, game);
-    const told = [occasion, gameTitle(protocols, game), cast.title(), quadrant && cast.quadrant(quadrant)];
+    const told = [
+      occasion,
+      gameTitle(protocols, game),
+      gameSubjectWords(protocols, game),
+      cast.title(),
+      quadrant && cast.quadrant(quadrant),
+    ];
     const headline = quadrant && game.protocol === undefined ? m.library_headline({ quadrant }) : '';
     const students = game.listed?.students?.flatMap((one) => [one.name, one.typed]);
     const kept = [id, name, about?.codes, about?.times, players.map((player) => player.name), students];
     const all = searchable([...told, headline, ...kept.flat()].join(' '));
-    return words.every((word) => all.includes(word) || about?.rules.some((rule) => searchable(rule) === word));
+    return words.every((word) => hasTerm(all, word) || about?.rules.some((rule) => searchable(rule) === word));
   });
 }

@@ -20,7 +20,7 @@ export interface Judgement {
   readonly extent: JudgedExtent;
 }
 
-export interface Source extends RoomDetails, Pick<SessionSummary, 'lesson' | 'unopened'> {
+export interface Source extends RoomDetails, Pick<SessionSummary, 'lesson' | 'title' | 'unopened'> {
   readonly origin: GameSource;
   readonly name: string;
   readonly codes: readonly string[];

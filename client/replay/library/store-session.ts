@@ -95,9 +95,17 @@ export async function storeFile(library: Library, name: string, text: string, ju
 
 /** The source under which to store a game's whole record, taken from the player's own log of that game. */
 export function sourceFromOwnLog(own: SessionSummary): Source {
-  const { origin, name, savedAt, lesson, about, place = own.seat } = own;
+  const { origin, name, savedAt, lesson, title, about, place = own.seat } = own;
   const company = combined(own, place === null ? {} : { place });
-  return { origin, name, savedAt, codes: about?.codes ?? [name], ...(lesson && { lesson }), ...company };
+  return {
+    origin,
+    name,
+    savedAt,
+    codes: about?.codes ?? [name],
+    ...(lesson && { lesson }),
+    ...(title && { title }),
+    ...company,
+  };
 }
 
 /** Stores a game that this browser played. A log that arrives again after a reload is not stored twice. */

@@ -1,4 +1,5 @@
 /** A session as this browser keeps it: a whole record, or what one player saw of a game. */
+import type { GameTitleFields } from '#shared/class/meetings/rooms/types.ts';
 import { type MarchProgress, type Quadrant, type Stars, type Winner } from '#shared/engine/game/verdict.ts';
 import type { Text } from '#shared/learning/lessons/lesson.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
@@ -72,6 +73,8 @@ export interface SessionSummary extends RoomDetails, Partial<GamePreview> {
   readonly name: string;
   /** The title of the lesson that was played. Null if there was none, and absent if that isn't known yet. */
   readonly lesson?: Text | null;
+  /** What its class calls the game. Absent until the class has been asked. */
+  readonly title?: GameTitleFields;
   /** Milliseconds since 1970. */
   readonly savedAt: number;
   /** The record was saved without being asked for, and hasn't been replayed yet. */

@@ -7,6 +7,7 @@ import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import type { Offered } from '../../protocol.ts';
 import { isOldMarchNight, nightTitle } from '../../ui/words/nights.ts';
 import { battleTitle, sceneTitle } from '../../ui/words/story.ts';
+import { classGameTitle } from './class-game-title.ts';
 import type { SessionSummary } from './stored-session.ts';
 
 /** The night, lesson, scene or battle that was played. Null for a free game. */
@@ -20,7 +21,8 @@ export function gameSubjectWords(protocols: readonly Offered[], card: SessionSum
 
 /** A game's display name. An imported game has no room, so it is named after what was played. */
 export function sessionDisplayName(protocols: readonly Offered[], card: SessionSummary): string {
-  const { origin, name, about } = card;
+  const { origin, name, about, title } = card;
+  if (title !== undefined) return classGameTitle(title);
   if (origin === 'example') return examples.find((one) => one.name === name)?.title() ?? name;
   if (origin === 'file') {
     const protocol = protocolIn(protocols, card).cast.title();

@@ -67,7 +67,7 @@
   /* One above the other, so that the same moment is at the same place in both. */
   .sides {
     display: grid;
-    grid-auto-rows: minmax(0, 1fr);
+    grid-auto-rows: minmax(var(--side-height, 0), 1fr);
     gap: 0.4em;
     height: 100%;
   }

@@ -14,6 +14,7 @@
   import NightStars from '../library/NightStars.svelte';
   import { gameTitle } from '../library/past-games.ts';
   import type { SessionSummary } from '../library/stored-session.ts';
+  import { gameSubjectWords } from '../library/words.ts';
   import { summaryOfGame, type PastGameSummary } from './summary-of-game.ts';
 
   /** A past game. It is read and judged only when it comes near the screen. */
@@ -47,6 +48,7 @@
     const students = card.listed?.students?.map(({ name }) => name) ?? [];
     return [
       card.origin === 'file' && card.name,
+      game.title && gameSubjectWords(protocols, game),
       students.length > 0 && listed(students),
       night?.progress && m.fort_progress(night.progress),
       night?.replaced && m.campaign_replaced(),

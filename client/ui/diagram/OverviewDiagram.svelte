@@ -10,6 +10,7 @@
   import { useCast } from '../parts/cast.ts';
   import { diagramPartOf } from './diagram-part.ts';
   import { diagramItemsOf, picksItems } from './items.ts';
+  import { edgeForNames } from './LaneHeads.svelte';
   import PictureShapes from './PictureShapes.svelte';
   import { pictureWords, summaryWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
@@ -40,7 +41,11 @@
 
   const part = $derived(diagramPartOf(protocol, here.names));
   const seen = $derived(veiled ? index.seen.filter(({ event }) => event.seq <= seq) : index.seen);
-  const { rows, options } = $derived(overviewOf(index.drawing, index.header, seen, { width: width ?? 0, height }));
+  const { rows, options } = $derived(
+    overviewOf(index.drawing, index.header, seen, { width: width ?? 0, height }, (turned) =>
+      edgeForNames(here.names, turned),
+    ),
+  );
   const passed = $derived(focus ? { n: null, seat: focus.seat } : filter);
   const picture = $derived(
     pictureOf(rows, { ...options, ...(isSparse && { detail: 'least' }), filter: passed, focus }, pictureWords(part)),

@@ -190,7 +190,7 @@
           {#if !scrubbing}<Spots {items} from={seq} {onpick} {turnpage} />{/if}
         </svg>
         <svg class="heads space-time" viewBox="0 0 {sheet.width} {sheet.edge}" aria-hidden="true">
-          <LaneHeads cast={part.words.cast} picture={{ lanes: sheet.lanes, turned: true }} />
+          <LaneHeads cast={part.words.cast} picture={{ ...sheet, turned: true }} />
         </svg>
       {/if}
     </div>

@@ -1,5 +1,5 @@
 /** Handlers for a debrief that a presenter leads. Members of the class or room send these requests. */
-import { isAnswerSecret } from '#shared/class/meetings/discussion/open-discussion.ts';
+import { gamePutRight, isAnswerSecret } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
 import type { DebriefSubscriber, DebriefPresenter } from '#shared/host/base/debrief-presenter.ts';
 import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
@@ -19,6 +19,8 @@ export interface DebriefAccess {
   readonly mayNotLead: Refused | null;
   /** Why this game cannot be shown, or null. */
   readonly whyNotShown: (session: string) => Promise<Refused | null>;
+  /** The game that the class is being shown put right, or null. */
+  readonly putRight: string | null;
   readonly readRecord: (session: string) => Promise<string>;
 }
 
@@ -34,11 +36,10 @@ export const DEBRIEF_HANDLERS = {
     return { ok: true };
   }),
 
-  debrief: inAudience(async ({ presenter, readRecord }) => {
-    const session = presenter.cursor?.session;
-    const text = await presenter.record(readRecord);
-    if (session === undefined || text === null) return refused('not-led');
-    return { ok: true, session, text };
+  debrief: inAudience(async ({ presenter, putRight, readRecord }, request) => {
+    const session = request.putRight ? putRight : (presenter.cursor?.session ?? null);
+    if (session === null) return refused('not-led');
+    return { ok: true, session, text: await presenter.record(session, readRecord) };
   }),
 } satisfies Partial<Handlers>;
 
@@ -86,6 +87,7 @@ function accessInRoom({ room, subscriber }: EnteredRoom, { verdicts }: SocketDep
       if (state.phase !== 'over') return refused('game-on');
       return (await verdicts.lacksInstance(session)) ? refused('unknown-session') : null;
     },
+    putRight: null,
     readRecord: (session) => verdicts.record(session),
   };
 }
@@ -105,6 +107,7 @@ function accessInClass({ classroom, subscriber }: EnteredClass, { verdicts }: So
       if (!(await verdicts.isOver(session))) return refused('game-on');
       return isAnswerSecret(classroom.decided) ? refused('answer-hidden') : null;
     },
+    putRight: gamePutRight(classroom.state),
     readRecord: (session) => verdicts.record(session),
   };
 }

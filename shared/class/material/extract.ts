@@ -9,7 +9,7 @@ import type { InstructorQuestion, OwnQuestion } from '../base/questions.ts';
 import { withoutId } from './agenda-file.ts';
 import type { ClassProtocols } from '../base/protocol.ts';
 import { positionIn } from '../meetings/meeting-list.ts';
-import { withoutDebriefs } from '../meetings/agenda/agenda.ts';
+import { withoutDebriefs } from '../meetings/agenda/borrowed-time.ts';
 import type { MarksState } from '../marks/types.ts';
 
 /** `meetings`: the past ones, the current one and those to come. One that had no date gets the day on which it was held. */

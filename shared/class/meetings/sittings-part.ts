@@ -143,7 +143,7 @@ function endSitting(
   last: readonly StoredStep[],
   context: MeetingsContext,
 ): readonly MeetingsEvent[] {
-  const { protocols, protocol, now, after } = context;
+  const { protocols, protocol, now, after, tallies = {} } = context;
   const closing = leaveStep(protocol.outline, state, now);
   const marks = currentMarks(protocols, after(state, closing));
   const unmarked = hasSittingBegun(state) ? [...state.present.keys()].filter((student) => !(student in marks)) : [];
@@ -162,6 +162,7 @@ function endSitting(
       meeting: state.sitting,
       marks,
       ...(unmarked.length > 0 && { unmarked }),
+      ...(Object.keys(tallies).length > 0 && { tallies }),
       steps,
       ...(!isPlain && { next }),
       ...(prepared && { prepared: prepared.id }),

@@ -15,7 +15,7 @@ import type {
 import type { EnrolmentDeclaration } from '../people/types.ts';
 import type { DealtWith, GamePoint } from './open-mistake.ts';
 import type { ClassPart, CommandContext } from '../base/part.ts';
-import type { QuestionToOpen } from './discussion/discussion.ts';
+import type { QuestionToOpen, Tallies } from './discussion/discussion.ts';
 import type { Sitting, Section } from '../base/sections.ts';
 import type { Term, SittingResult } from '../evidence/mark-pair.ts';
 import type { Student } from '../base/people.ts';
@@ -86,6 +86,8 @@ export type MeetingsPart<Declaration> = ClassPart<Declaration, MeetingsState, Me
 export interface MeetingsContext extends CommandContext<MeetingsState, MeetingsEvent> {
   /** The question of the next discussion, for a command that opens one. */
   readonly discussed?: QuestionToOpen;
+  /** The sitting's tallies with one vote for each student, for a command that ends it. */
+  readonly tallies?: Readonly<Record<number, Tallies>>;
   /** The puzzles that homework and its drafts have taken, so that a warm-up can avoid them. */
   readonly puzzlesInHomework: () => readonly string[];
 }
@@ -136,6 +138,8 @@ export interface SittingsDeclaration {
         readonly meeting: number;
         readonly marks: SittingResult['marks'];
         readonly unmarked?: readonly Student[];
+        /** By question. Without them, each device's vote counts. */
+        readonly tallies?: Readonly<Record<number, Tallies>>;
         readonly steps: readonly StoredStep[];
         /** Missing in a class that holds each meeting once. */
         readonly next?: Sitting;

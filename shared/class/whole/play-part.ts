@@ -40,9 +40,10 @@ function scopeOfRoom({ attempts, sitting }: ClassState, room: string): Scope {
 
 /** The room number and label to store with a game. Rooms close with their meeting, so these can't be looked up later. */
 function placeInMeeting(state: ClassState, room: string): Partial<ClassGameEntry> {
-  const { rooms, agenda } = state;
+  const { rooms, agenda, games } = state;
   if (!rooms.includes(room)) return {};
   const label = rulesOf(agendaStepAt(agenda, gamesAt(agenda))).games?.label?.(state, room);
+  const gameNumber = (games.findLast((game) => game.room === room && game.gameNumber)?.gameNumber ?? 0) + 1;
   const activity = playActivity(agenda);
-  return { roomNumber: rooms.indexOf(room) + 1, ...label, ...(activity && { activity }) };
+  return { roomNumber: rooms.indexOf(room) + 1, ...(label ?? { gameNumber }), ...(activity && { activity }) };
 }

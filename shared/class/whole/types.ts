@@ -36,7 +36,9 @@ export type ClassDecision = Decision<ClassEvent>;
 export type WholePart<Declaration> = ClassPart<Declaration, ClassState, ClassEvent, MeetingsContext>;
 
 /** What the host has gathered for a decision, for any subject. */
-export type ClassContext = DecisionContext & Pick<MeetingsContext, 'discussed'> & Pick<MarksContext, 'recalled'>;
+export type ClassContext = DecisionContext &
+  Pick<MeetingsContext, 'discussed' | 'tallies'> &
+  Pick<MarksContext, 'recalled'>;
 
 export interface OpeningDeclaration {
   internalCommands: {

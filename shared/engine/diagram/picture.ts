@@ -91,6 +91,8 @@ export interface PictureOptions {
   /** The size in units along the time axis, and across it. */
   readonly units?: number;
   readonly breadth?: number;
+  /** Where time starts, if the lanes' headings need more than the usual room. */
+  readonly edge?: number;
   readonly filter?: Filter;
   /** A move to explain. Its letter and its grounds get labels. */
   readonly focus?: Focus | undefined;
@@ -114,10 +116,12 @@ export function unitsForPrint({ length }: Viewport): number {
 }
 
 /** The units of an overview that is `length` long with its headings, and how many of them lie after the first moment. */
-export function overviewUnits(length: number, turned: boolean): { readonly units: number; readonly drawn: number } {
-  const units = Math.max(2 * OVERVIEW.margin, length - (turned ? TURNED_EDGE : EDGE) - AFTER);
+export function overviewUnits(length: number, edge: number): { readonly units: number; readonly drawn: number } {
+  const units = Math.max(2 * OVERVIEW.margin, length - edge - AFTER);
   return { units, drawn: units - OVERVIEW.margin };
 }
+
+export const usualEdge = (turned: boolean): number => (turned ? TURNED_EDGE : EDGE);
 
 const UNITS = 938;
 const EDGE = 106;
@@ -188,13 +192,12 @@ interface Sheet extends Pick<Picture, 'lanes' | 'edge' | 'width' | 'height' | 'f
 /** The picture's size and time axis. It is cheap to compute, because nothing is drawn yet. */
 export function pictureLayoutOf(
   state: SpaceTime,
-  { turned, units = UNITS, breadth = 0, viewport, layout }: PictureOptions,
+  { turned, units = UNITS, breadth = 0, edge = usualEdge(turned), viewport, layout }: PictureOptions,
 ): Sheet {
   const usual = turned ? turnedSpacing(state, breadth) : SPACING;
   const spacing = layout === 'overview' ? fittedSpacing(state, turned, breadth) : usual;
   const margin = layout === 'overview' ? OVERVIEW.margin : MARGIN;
   const lanes = lanesOf(state, spacing);
-  const edge = turned ? TURNED_EDGE : EDGE;
   const length = edge + units + AFTER;
   const last = lanes.at(-1)?.at ?? spacing.start;
   const size = turned

@@ -59,7 +59,6 @@ export class DebriefPresenter {
   move(cursor: DebriefCursor, by: DebriefSubscriber, turn: number): void {
     if (turn < this.#appliedTurn) return;
     this.#appliedTurn = turn;
-    if (cursor.session !== this.#record?.session) this.#record = null;
     this.#cursor = cursor;
     this.#leader = by;
     this.#cancelGoneTimer();
@@ -94,11 +93,9 @@ export class DebriefPresenter {
     });
   }
 
-  /** The record of the presented game. It is read once for all listeners. */
-  record(read: (session: string) => Promise<string>): Promise<string> | null {
-    if (this.#cursor === null) return null;
-    const { session } = this.#cursor;
-    if (this.#record === null) {
+  /** The record of a game that everybody is shown. It is read once for all listeners. */
+  record(session: string, read: (session: string) => Promise<string>): Promise<string> {
+    if (this.#record?.session !== session) {
       const text = read(session);
       const record = { session, text };
       this.#record = record;

@@ -1,6 +1,7 @@
 /** The review of a class. Its games are never due by themselves: they go with the class, or when its own period for them ends. */
 import type { ClassEvent, ClassState } from '../../class/whole/types.ts';
 import { scopesOf } from '../../class/marks/shelves.ts';
+import { dropMomentsOf } from '../../class/meetings/discussion/debrief-steps.ts';
 import { hasUnstoredGrades } from '../../class/meetings/rooms/games.ts';
 import { classStream, rosterStream, sessionStream } from '../base/stream-names.ts';
 import { removeClass, streamsUsedBy } from '../class/whole/removal.ts';
@@ -104,6 +105,7 @@ async function logExpired(sweep: Sweep, code: string, sessions: readonly string[
   const stored = await readClass(sweep, code);
   if (stored === null) return false;
   const events = sessions.map((session): ClassEvent => ({ type: 'erased', session, due: true }));
+  events.push(...dropMomentsOf(stored.state, sessions));
   if (hasUnstoredGrades(stored.state))
     events.unshift({ type: 'legacy-graded', grades: await sweep.legacyGrades(stored.state) });
   const lines = events.map((event) => JSON.stringify(event));

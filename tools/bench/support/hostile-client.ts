@@ -94,6 +94,7 @@ const playing: Trade = async (client, socket, i) => {
   await client.ask(socket, 'follow', { stance: 'follows' });
   await client.ask(socket, 'debrief', {});
   await client.post('shares/offer', JSON.stringify({ code, token, session }));
+  await client.post('shares/titles', JSON.stringify({ code, token, sessions: [session] }));
   const { link } = await client.post('shares', JSON.stringify({ code, token, session, seat: null, days: 1 }));
   await client.post('shared', JSON.stringify({ link }));
 };

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { grouped } from '#shared/class/base/collections.ts';
   import type { Scope } from '#shared/class/base/activities.ts';
-  import { splitInstanceId } from '#shared/engine/judge/instances.ts';
+  import { playedGameTitle } from '../../meetings/games/session-words.ts';
   import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
   import type { EvidenceView, StudentWorkView } from '#shared/wire/marks-view.ts';
   import { m } from '#messages';
@@ -56,15 +56,7 @@
 
   function occasionWords(where: Scope, { source }: EvidenceView): string {
     if ('assignment' in where) return m.term_homework({ number: where.assignment });
-    return `${m.term_meeting(where)} · ${source.kind === 'move' ? gameWords(source.session) : m.concepts_questions()}`;
-  }
-
-  function gameWords(session: string): string {
-    const { roomNumber, battle, night } =
-      view.played.findLast((one) => one.session === splitInstanceId(session).game) ?? {};
-    const room = roomNumber ? m.class_room_number({ number: roomNumber }) : m.discuss_closed_room();
-    if (battle !== undefined) return m.discuss_battle({ room, battle });
-    return night === undefined ? room : m.discuss_night({ room, night });
+    return `${m.term_meeting(where)} · ${source.kind === 'move' ? playedGameTitle(view, source.session) : m.concepts_questions()}`;
   }
 </script>
 

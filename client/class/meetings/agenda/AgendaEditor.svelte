@@ -2,6 +2,7 @@
   import { onMount, tick, untrack } from 'svelte';
   import { stepKeyOf } from '#shared/class/meetings/agenda/concurrent-edits.ts';
   import { minutesOf, AGENDA_LIMITS, type StepKind } from '#shared/class/meetings/agenda/agenda.ts';
+  import { withoutStep } from '#shared/class/meetings/agenda/borrowed-time.ts';
   import { stepRefusal } from '#shared/class/meetings/steps/table.ts';
   import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
   import { defaultSettings } from '#shared/engine/room/settings.ts';
@@ -227,7 +228,7 @@
               else if (detail < 2)
                 undoable(
                   (meeting.began === null ? m.plan_edit_removed : m.plan_edit_removed_taught)({ name: titleOf(step) }),
-                  () => splice(i, 1),
+                  () => splice(0, steps.length, ...withoutStep(steps, i)),
                 );
             }}
           >

@@ -33,7 +33,7 @@
   let coming = $state.raw(untrack(() => fetch(game)));
   let error = $state<string | null>(null);
 
-  const name = $derived(gameWords(game, view));
+  const name = $derived(gameWords(game));
 
   /** The students' names, by their pseudonyms in the game. */
   function peopleAmong(players: StudentsByMember): ReadonlyMap<string, string> {

@@ -77,8 +77,7 @@
       if (!(await step(game))) missing.push(game);
     }
     isBusy = false;
-    if (missing.length > 0)
-      failed = () => failure({ games: missing.map((game) => gameWords(game, view)).join(m.list_comma()) });
+    if (missing.length > 0) failed = () => failure({ games: missing.map(gameWords).join(m.list_comma()) });
     return some.length - missing.length;
   }
 
@@ -97,7 +96,7 @@
   }
 
   async function remove(some: readonly PlayedGame[]): Promise<void> {
-    const count = await each(some, (game) => deleteGame(model.request, game), m.keep_not_deleted);
+    const count = await each(some, (game) => deleteGame(model.request, view.code, game), m.keep_not_deleted);
     said = () => (count === 0 ? '' : m.keep_deleted({ count }));
   }
 </script>

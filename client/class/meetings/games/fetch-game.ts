@@ -6,6 +6,7 @@ import { fetchSession } from '../../base/replays.ts';
 import type { Connection } from '#client/platform/net/connection.svelte.ts';
 import { m } from '#messages';
 import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+import { deleteClassCopies } from '#client/replay/library/class-copies.ts';
 import { refusalWords } from '#client/ui/words/refusals.ts';
 import { builtInLesson } from '../lessons/lesson-choices.ts';
 import { instructorReviewOf } from '../rooms/review.ts';
@@ -32,10 +33,13 @@ export async function fetchBlockedCount(request: Connection['request'], { sessio
   return [...byStudent.values()].reduce((sum, count) => sum + count, 0);
 }
 
-/** Resolves to whether the game was deleted. */
+/** Deletes a game from its class, and from this browser. Resolves to whether it was deleted. */
 export async function deleteGame(
   request: Connection['request'],
+  code: string,
   { session }: Pick<PlayedGame, 'session'>,
 ): Promise<boolean> {
-  return (await withRetry(() => request('deleteSession', { session }))).ok;
+  const { ok } = await withRetry(() => request('deleteSession', { session }));
+  if (ok) await deleteClassCopies(code, session);
+  return ok;
 }

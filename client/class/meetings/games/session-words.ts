@@ -1,25 +1,25 @@
+import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 import type { DashboardView, PlayedGame } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
 import { formatCode } from '#client/platform/net/credentials.ts';
+import { classGameTitle } from '#client/replay/library/class-game-title.ts';
 
 export function occasionWords({ meeting = 1, assignment }: PlayedGame): string {
   return assignment === undefined ? m.term_meeting({ meeting }) : m.term_homework({ number: assignment });
 }
 
-/** A game's label. It names the room by the number it had then, or by its code if it is a homework room. */
-export function gameWords(game: PlayedGame, { rooms }: Pick<DashboardView, 'rooms'>): string {
-  const number = game.roomNumber ?? rooms.indexOf(game.room) + 1;
-  const occasion = [occasionWords(game), game.section].filter(Boolean).join(' · ');
-  return withRound(game, m.keep_game({ occasion, room: number === 0 ? formatCode(game.room) : number }));
+/** The title of the class's game, or of the fort, with this id. */
+export function playedGameTitle({ played }: Pick<DashboardView, 'played'>, id: string): string {
+  const { game: session, instance } = splitInstanceId(id);
+  const game = played.findLast((one) => one.session === session);
+  return game === undefined ? m.discuss_game_deleted() : classGameTitle(game, instance);
 }
 
-/** A label short enough for a phone's header, such as "Room 1, battle 2". */
-export function shortGameWords(game: PlayedGame, { rooms }: Pick<DashboardView, 'rooms'>): string {
-  const number = game.roomNumber ?? rooms.indexOf(game.room) + 1;
-  return withRound(game, number === 0 ? occasionWords(game) : m.board_room({ number }));
-}
-
-function withRound(game: PlayedGame, room: string): string {
-  if (game.battle !== undefined) return m.discuss_battle({ room, battle: game.battle });
-  return game.night === undefined ? room : m.keep_night({ room, night: game.night });
+/** A game's title, with what tells it from the rest of the term's: its meeting and section, or its attempt's room. */
+export function gameWords(game: PlayedGame): string {
+  const title = classGameTitle(game);
+  const attempt = m.room_title({ code: formatCode(game.room) });
+  const parts =
+    game.assignment === undefined ? [occasionWords(game), game.section, title] : [title, game.section, attempt];
+  return parts.filter(Boolean).join(' · ');
 }

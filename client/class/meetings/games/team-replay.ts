@@ -12,10 +12,8 @@ import { RETRYABLE_REFUSALS } from '#client/replay/library/room-games.ts';
 import type { Names } from '#client/ui/words/named-cast.ts';
 import { rosterNames } from '../../people/roster-names.ts';
 import { hidden } from '../../base/hidden.svelte.ts';
-import { shortGameWords } from './session-words.ts';
 
 export interface TeamReplay {
-  readonly title: string;
   readonly names: Names;
   readonly blocked: readonly BlockedMove[];
 }
@@ -36,15 +34,13 @@ export function fetchTeamReplay(credential: Credential, session: string): Promis
     if (!reply.ok) return failure(reply);
     const view = entered.class;
     if (view.role !== 'instructor' || reply.review === undefined) return null;
-    const game = view.played.find((one) => one.session === session);
-    if (game === undefined) return null;
     const seated = hidden.names ? [] : reply.review.names;
     // A seat that changed hands has every player's name, so that nobody is blamed for another's move.
     const onRoster = rosterNames(view);
     const namesAt = (seat: string) =>
       new Set(seated.filter((one) => one.seat === seat).map(({ name }) => onRoster.get(name) ?? name));
     const names = new Map(seated.map(({ seat }) => [seat, [...namesAt(seat)].join(' / ')]));
-    return { title: shortGameWords(game, view), names, blocked: reply.review.blocked };
+    return { names, blocked: reply.review.blocked };
   }
 
   return Promise.race([

@@ -3,7 +3,8 @@
  * is a rehearsal. Only this browser knows which class it rehearses.
  */
 import type { RehearsalStatus } from '#shared/class/people/types.ts';
-import { withoutDebriefs, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
+import type { MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
+import { withoutDebriefs } from '#shared/class/meetings/agenda/borrowed-time.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { m } from '#messages';
   import { playableProtocols } from '#client/protocol.ts';
+  import { refreshClassCopies } from '#client/replay/library/class-copies.ts';
   import { fetchAwaited } from '#client/replay/library/fetch-game.ts';
   import type { PastGame } from '#client/replay/library/games.ts';
   import { storedGames } from '#client/replay/library/past-games.ts';
@@ -19,7 +20,9 @@
   }
   void load();
   // The meeting's end may have closed a room before its last game was stored.
-  void fetchAwaited(protocols).then(load, load);
+  void fetchAwaited(protocols)
+    .finally(() => refreshClassCopies())
+    .then(load, load);
 </script>
 
 {#if games.length > 0}

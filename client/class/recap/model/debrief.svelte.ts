@@ -1,8 +1,21 @@
 /** The debrief that a recap's moments go into: the next step if a sitting is on, or else the start of the next meeting. */
 import { digestOf } from '#shared/class/base/digest.ts';
-import { AGENDA_LIMITS, minutesOf, momentsOfStep, type GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
+import {
+  AGENDA_LIMITS,
+  minutesOf,
+  momentsOfStep,
+  type GameMoment,
+  type MeetingStep,
+} from '#shared/class/meetings/agenda/agenda.ts';
 import type { MeetingSummary } from '#shared/class/meetings/meeting.ts';
 import type { Sitting } from '#shared/class/base/sections.ts';
+import {
+  debriefIndex,
+  NOT_BEGUN,
+  withDebrief,
+  withMoment,
+  type Progress,
+} from '#shared/class/meetings/discussion/debrief-steps.ts';
 import { isSameMoment } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { protocolIdOf, protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { oneAtATime } from '#shared/host/base/one-at-a-time.ts';
@@ -15,7 +28,6 @@ import { meetingDue } from '../../people/sections/sections.ts';
 import { sittingsSoFar } from '../../meetings/term.ts';
 import type { ClassModel } from '../../base/class-model.svelte.ts';
 import { classProtocols } from '../../base/class-protocols.ts';
-import { debriefIndex, withDebrief, withMoment } from './debrief-steps.ts';
 import type { MeetingView } from '#shared/wire/meeting-view.ts';
 
 /** A sitting that the instructor never ended is over once its step is this overdue. */
@@ -68,10 +80,26 @@ export class Debrief {
     return this.#model.may('co-instructor') && (this.#target?.protocol ?? protocol) === protocol;
   }
 
-  readonly #stored = $derived.by(() => {
+  /** The debrief as the class has it. */
+  get #step(): MeetingStep | undefined {
     const steps = this.#isCurrent ? this.#viewOf().agenda.steps : (this.#next.answer?.meeting.steps ?? []);
-    return JSON.stringify(this.isOffered ? momentsOfStep(steps[debriefIndex(steps, this.#at)]) : []);
-  });
+    return this.isOffered ? steps[debriefIndex(steps, this.#progress)] : undefined;
+  }
+
+  readonly #stored = $derived.by(() => JSON.stringify(momentsOfStep(this.#step)));
+
+  /** 0 until the class has the debrief, and in a meeting without time limits. */
+  get minutes(): number {
+    return this.#step?.minutes ?? 0;
+  }
+
+  /** Where the debrief is in the sitting that is on. It is over once its last answer has been revealed. */
+  get when(): 'next' | 'later' | 'now' | 'over' {
+    const { agenda, discussion } = this.#viewOf();
+    const index = debriefIndex(agenda.steps, agenda);
+    if (index !== agenda.at) return index > agenda.at + 1 ? 'later' : 'next';
+    return discussion?.stage === 'revealed' && !discussion.hasMore ? 'over' : 'now';
+  }
 
   /** A tick shows at once. It is derived from text, so that an unrelated change to the class doesn't undo it. */
   moments = $derived(JSON.parse(this.#stored) as readonly GameMoment[]);
@@ -93,8 +121,9 @@ export class Debrief {
   /** Goes to the debrief, unless that would end the games that are being played. */
   async showNow(): Promise<void> {
     await this.#inTurn(() => Promise.resolve());
-    const { steps, at, games } = this.#viewOf().agenda;
-    const to = debriefIndex(steps, at);
+    const { agenda } = this.#viewOf();
+    const { steps, at, games } = agenda;
+    const to = debriefIndex(steps, agenda);
     if (to > at && games !== 'on') await this.#model.teach({ type: 'go', from: at, to });
   }
 
@@ -111,8 +140,8 @@ export class Debrief {
     return this.meeting === this.#viewOf().meeting;
   }
 
-  get #at(): number {
-    return this.isNow ? this.#viewOf().agenda.at : 0;
+  get #progress(): Progress {
+    return this.isNow ? this.#viewOf().agenda : NOT_BEGUN;
   }
 
   /** It reads the agenda afresh, because the view may not have the last change yet. */
@@ -122,7 +151,7 @@ export class Debrief {
     const reply = meeting === null ? null : await withRetry(() => model.request('meeting', { meeting }));
     if (meeting === null || !reply?.ok) return false;
     const before = reply.meeting.steps;
-    const steps = withDebrief(before, this.#at, change, newId);
+    const steps = withDebrief(before, this.#progress, change, newId);
     return (await model.teach({ type: 'set-steps', meeting, replaces: digestOf(before), steps })) === null;
   }
 

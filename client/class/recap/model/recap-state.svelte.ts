@@ -6,47 +6,71 @@ import { conceptOfRule, protocolOfTopic, type Concept } from '#shared/learning/q
 import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
 import type { Names } from '#client/ui/words/named-cast.ts';
 import { hidden } from '../../base/hidden.svelte.ts';
-import { firstTarget, gameAt, type RecapTarget } from './target.ts';
+import { choicesIn, type RecapChoices } from './choices.ts';
+import { firstTarget, gameAt, hasGame, type RecapTarget } from './target.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 
 export type MarkKind = RuleMark['kind'] | 'slow';
 
-/** Choices outlast the page, so that Back from a full replay or a debrief returns to the same moment. */
-const chosen = $state({
-  of: '',
-  student: null as RecordId | null,
-  concept: null as Concept | null,
-  showsStopped: false,
-  target: null as RecapTarget | null,
-});
-
 export class RecapState {
   /** The playhead's game time. */
   moment = $state(0);
+  /** Where the reader has moved the playhead since it went to the target. */
+  moved = $state.raw<RecapTarget | null>(null);
+  concept = $state<Concept | null>(null);
+  picture = $state<RecapChoices['picture']>('board');
+  #student = $state<RecordId | null>(null);
+  #showsStopped = $state(false);
+  #target = $state.raw<RecapTarget | null>(null);
   readonly #protocols: Outlined;
   readonly #recap: () => RecapView;
 
-  /** Call it again for another sitting. */
-  constructor(protocols: Outlined, code: string, recap: () => RecapView) {
+  /** Another sitting needs another instance. */
+  constructor(protocols: Outlined, recap: () => RecapView) {
     this.#protocols = protocols;
     this.#recap = recap;
-    const of = `${code} ${recap().sitting.number}`;
-    if (chosen.of !== of)
-      Object.assign(chosen, { of, student: null, concept: null, showsStopped: false, target: null });
   }
 
   get recap(): RecapView {
     return this.#recap();
   }
 
-  readonly #first = $derived.by(() => firstTarget(this.#recap()));
+  /** Takes the choices from the fields of an address. */
+  restore(field: (name: string) => string | null): void {
+    const concepts = this.recap.games.flatMap(({ marks }) => marks.map((mark) => this.conceptOf(mark)));
+    const { student, concept, showsStopped, picture, target } = choicesIn(field, this.recap, concepts);
+    this.#student = student;
+    this.concept = concept;
+    this.#showsStopped = showsStopped;
+    this.picture = picture;
+    this.#target = target ?? firstTarget(this.recap);
+    this.moved = null;
+  }
+
+  get choices(): RecapChoices {
+    const { student, concept, picture, moved, target } = this;
+    const position = moved?.session === target?.session ? moved : target;
+    return { student, concept, showsStopped: this.#showsStopped, picture, target: position };
+  }
+
+  /** It stays the same while a live recap is fetched again, so that the playhead doesn't jump back. */
+  readonly #first = $derived.by(() => JSON.stringify(firstTarget(this.recap)));
+  readonly #fallback = $derived(JSON.parse(this.#first) as RecapTarget | null);
+
+  /** The reader's game has been deleted, or isn't one of this sitting's that they may see. */
+  get isGameGone(): boolean {
+    return this.#target !== null && !hasGame(this.recap, this.#target.session);
+  }
+
+  readonly #shownTarget = $derived.by(() => (this.isGameGone ? null : this.#target) ?? this.#fallback);
 
   get target(): RecapTarget | null {
-    return chosen.target !== null && gameAt(this.recap, chosen.target.session) ? chosen.target : this.#first;
+    return this.#shownTarget;
   }
 
   set target(target: RecapTarget) {
-    chosen.target = target;
+    this.#target = target;
+    this.moved = null;
   }
 
   get game(): RecapGame | undefined {
@@ -54,19 +78,11 @@ export class RecapState {
   }
 
   get student(): RecordId | null {
-    return hidden.names ? null : chosen.student;
+    return hidden.names ? null : this.#student;
   }
 
   set student(student: RecordId | null) {
-    chosen.student = student;
-  }
-
-  get concept(): Concept | null {
-    return chosen.concept;
-  }
-
-  set concept(concept: Concept | null) {
-    chosen.concept = concept;
+    this.#student = student;
   }
 
   get isFiltered(): boolean {
@@ -75,11 +91,11 @@ export class RecapState {
 
   /** Whoever looks for one student's or one concept's mistakes wants those that were stopped too. */
   get showsStopped(): boolean {
-    return chosen.showsStopped || this.isFiltered;
+    return this.#showsStopped || this.isFiltered;
   }
 
   set showsStopped(on: boolean) {
-    chosen.showsStopped = on;
+    this.#showsStopped = on;
   }
 
   conceptOf({ rule, answered }: Pick<RuleMark, 'rule' | 'answered'>): Concept {

@@ -3,6 +3,7 @@ import type { GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
 import type { Origin } from '#shared/class/meetings/discussion/discussion.ts';
 import type { RuleMark } from '#shared/class/recap/game-digest.ts';
 import { instanceId, splitInstanceId } from '#shared/engine/judge/instances.ts';
+import type { PlayedGame } from '#shared/wire/class-view.ts';
 import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
 
 export interface RecapTarget {
@@ -14,11 +15,20 @@ export interface RecapTarget {
   /** The move that the referee stopped here. */
   readonly stopped?: Pick<RuleMark, 'seat' | 'rule' | 'student'>;
   readonly plays?: true;
+  /** The reader came here while outcomes were hidden, so the position gives none away. */
+  readonly isVeiled?: true;
 }
 
 export function gameAt({ games }: Pick<RecapView, 'games'>, id: string): RecapGame | undefined {
   const { game } = splitInstanceId(id);
   return games.find(({ session }) => session === game);
+}
+
+/** Whether the recap has the game and, if that has instances, the one that the id names. */
+export function hasGame(recap: Pick<RecapView, 'games'>, id: string): boolean {
+  const game = gameAt(recap, id);
+  const { instance } = splitInstanceId(id);
+  return game !== undefined && (game.instances?.some(([number]) => number === instance) ?? instance === null);
 }
 
 export function targetOfMark(
@@ -68,6 +78,13 @@ export function targetAfter(recap: Pick<RecapView, 'games'>, id: string): RecapT
   if (later !== undefined) return { session: instanceId(game.session, later), seq: 0, plays: true };
   const next = recap.games.slice(recap.games.indexOf(game) + 1).find(({ room }) => room === game.room);
   return next === undefined ? null : { session: targetAtTime(next, -1).session, seq: 0, plays: true };
+}
+
+export function withoutDeletedGames(recap: RecapView, played: readonly PlayedGame[]): RecapView {
+  const kept = new Set(played.filter(({ gone }) => !gone).map(({ session }) => session));
+  const games = recap.games.filter(({ session }) => kept.has(session));
+  if (games.length === recap.games.length) return recap;
+  return { ...recap, games, moments: recap.moments.filter(({ origin }) => gameAt({ games }, origin.session)) };
 }
 
 /** The moment that is most worth showing. Null if the sitting has no games. */

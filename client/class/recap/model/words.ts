@@ -4,6 +4,7 @@ import type { RuleId } from '#shared/engine/game/verdict.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
 import { m } from '#messages';
+import { classGameTitle } from '#client/replay/library/class-game-title.ts';
 import { ruleWords } from '#client/ui/words/by-id.ts';
 import { agendaStepName } from '../../meetings/step-name.ts';
 import type { MarkKind } from './recap-state.svelte.ts';
@@ -22,15 +23,9 @@ export function headlineWords({ games }: Pick<RecapView, 'games'>, hidesOutcomes
   return games.length === 1 ? m.recap_held_once() : m.recap_held({ all });
 }
 
-/** "Room 4, battle 1". With `id`, it names the instance too. */
-export function gameWords({ games }: Pick<RecapView, 'games'>, game: RecapGame, id = game.session): string {
-  const room = m.board_room({ number: game.room });
-  const { battle, night } = game;
-  const { instance: fort } = splitInstanceId(id);
-  if (battle !== undefined) return m.discuss_battle({ room, battle });
-  if (night !== undefined)
-    return fort === null ? m.discuss_night({ room, night }) : m.discuss_fort({ room, night, fort });
-  return m.recap_game({ room, game: games.filter((one) => one.room === game.room).indexOf(game) + 1 });
+/** With `id`, it names the instance too. */
+export function gameWords(game: RecapGame, id = game.session): string {
+  return classGameTitle({ ...game, roomNumber: game.room }, splitInstanceId(id).instance);
 }
 
 export const resultWords = (result: GameResult): string => m.recap_result({ result });

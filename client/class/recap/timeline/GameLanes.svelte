@@ -58,7 +58,7 @@
       ?.at ?? origin.at;
 
   function barWords(lane: Lane, bar: Bar): string {
-    const name = gameWords(recap, bar.game);
+    const name = gameWords(bar.game);
     if (hidden.outcomes) return name;
     const count = shown.mistakesAmong(marksIn(lane, bar)).length;
     return m.recap_bar({ name, result: resultWords(bar.game.result), count });

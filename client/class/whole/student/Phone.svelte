@@ -11,6 +11,7 @@
   import WithAnyProtocol from '#client/ui/parts/WithAnyProtocol.svelte';
   import Later from '#client/ui/parts/Later.svelte';
   import ClassScore from '../../meetings/steps/ClassScore.svelte';
+  import PutRightPhone from '../../meetings/steps/discuss/PutRightPhone.svelte';
   import VotePhone from '../../meetings/steps/discuss/VotePhone.svelte';
   import PhoneSlide from '../../meetings/steps/PhoneSlide.svelte';
   import WarmUpPhone from '../../meetings/steps/warm-up/WarmUpPhone.svelte';
@@ -53,6 +54,8 @@
     <h1 class="heading-5 waiting-note no-outline" tabindex="-1" {@attach (heading: HTMLElement) => heading.focus()}>
       {m.discuss_watch()}
     </h1>
+  {:else if view.discussion.putRight && view.discussion.outcome?.origin}
+    {#key view.discussion.number}<PutRightPhone {model} origin={view.discussion.outcome.origin} />{/key}
   {:else}
     {const discussion = $derived(view.discussion)}
     <WithAnyProtocol of={view}><VotePhone {model} {discussion} /></WithAnyProtocol>

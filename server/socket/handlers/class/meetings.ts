@@ -59,7 +59,7 @@ export const MEETINGS_HANDLERS = {
     if (teacher === null) return refused('not-instructor');
     const found = findMeeting(meetings, meeting);
     if (found === undefined) return refused('unknown-meeting');
-    const view = meetingView(state, found, teacher.sections);
+    const view = meetingView(withCountedVotes(state, personalData.register), found, teacher.sections);
     if (found.number === null) return { ok: true, meeting: view };
     const everyone = attendanceAt(
       protocols,

@@ -79,6 +79,8 @@ export interface DiscussStep extends StepBase<'discuss'>, MayTakeReasons {
   readonly concept?: Concept;
   /** The step is a debrief, whose shortlist is these moments. */
   readonly moments?: readonly GameMoment[];
+  /** The ids of the steps that were shortened to make room for the debrief, and by how much. */
+  readonly borrowed?: readonly { readonly step: string; readonly minutes: number }[];
 }
 
 export interface VoteStep extends StepBase<'vote'>, MayTakeReasons {
@@ -346,11 +348,6 @@ export function namedConcept(step: StoredStep | undefined): Concept | undefined 
 
 export function momentsOfStep(step: StoredStep | undefined): readonly GameMoment[] {
   return (step && 'moments' in step && step.moments) || [];
-}
-
-/** A debrief is about one class's games in one week, so it stays out of files and copies. */
-export function withoutDebriefs<One extends StoredStep>(steps: readonly One[]): readonly One[] {
-  return steps.filter((step) => momentsOfStep(step).length === 0);
 }
 
 export function withIds(steps: readonly StoredStep[]): readonly StoredStep[] {

@@ -1,14 +1,7 @@
 /** The agenda of a meeting that nobody has prepared, which follows on from the last one's. */
 import type { Outline } from '#shared/engine/game/outline.ts';
-import {
-  minutesOf,
-  AGENDA_LIMITS,
-  withCampaignBriefing,
-  withNextPuzzles,
-  momentsOfStep,
-  AGENDAS,
-  type StoredStep,
-} from './agenda.ts';
+import { minutesOf, AGENDA_LIMITS, withCampaignBriefing, withNextPuzzles, AGENDAS, type StoredStep } from './agenda.ts';
+import { withoutDebriefs } from './borrowed-time.ts';
 import { rulesOf } from '../steps/table.ts';
 import { traitsOf } from './step-traits.ts';
 
@@ -20,21 +13,22 @@ export function suggestedAgenda(outline: Outline, last: readonly StoredStep[]): 
 
 /**
  * The time of the steps that aren't repeated goes to the first battles or campaign. Without those, an opening discussion
- * returns its time to the longest step. A debrief came on top of the meeting's length, so it frees none.
+ * returns its time to the longest step.
  */
-function repeatedAgenda(last: readonly StoredStep[]): readonly StoredStep[] {
+function repeatedAgenda(taught: readonly StoredStep[]): readonly StoredStep[] {
+  const last = withoutDebriefs(taught);
   const rest = last.flatMap((step) => {
     const rules = rulesOf(step);
     return rules.repeat === undefined ? step : (rules.repeat(step) ?? []);
   });
-  if (rest.length === 0) return last;
+  if (rest.length === 0) return taught;
   const games = rest.find((step) => ['battles', 'nights'].includes(traitsOf(step).games ?? ''));
   const [longest] = rest
     .slice(1)
     .filter((step) => traitsOf(step).ticket === null)
     .toSorted((a, b) => (b.minutes ?? 0) - (a.minutes ?? 0));
   const freed = games
-    ? minutesOf(last.filter((step) => momentsOfStep(step).length === 0)) - minutesOf(rest)
+    ? minutesOf(last) - minutesOf(rest)
     : minutesOf(last.filter((step) => traitsOf(step).votes === 'concept'));
   const longer = (minutes: number | null) => minutes && Math.min(AGENDA_LIMITS.minutes, minutes + freed);
   return rest.map((one) => (one === (games ?? longest) ? { ...one, minutes: longer(one.minutes) } : one));

@@ -10,6 +10,7 @@ import {
   currentDiscussion,
   discussionsOfMeeting,
   filmView,
+  gamePutRight,
   isWatchingFilm,
   stageBefore,
   tallyVotes,
@@ -42,6 +43,8 @@ export interface StudentDiscussion extends DiscussionView {
   readonly second: string | null;
   /** The projector is showing the film that leads up to the question. */
   readonly watching: boolean;
+  /** The projector is showing the game put right. */
+  readonly putRight?: true;
   /** Present if the question takes reasons: the student's own, which is empty if they have written none. */
   readonly reason?: string;
 }
@@ -109,6 +112,7 @@ export function studentDiscussion(state: MeetingsState, student: Student, counte
     first: first.get(student) ?? null,
     second: second.get(student) ?? null,
     watching,
+    ...(gamePutRight(state) !== null && { putRight: true }),
   };
 }
 

@@ -50,10 +50,20 @@ export function tallyVotes(votes: Votes): VoteTally {
   });
 }
 
-export function talliesIn(state: MeetingsState): ReadonlyMap<number, Tallies> {
-  return discussionsOfMeeting(state).reduce(
-    (all, { number, first, second }) =>
-      withEntry(all, number, { first: tallyVotes(first), second: tallyVotes(second) }),
+/** The current sitting's tallies, by the number of the question. */
+export function sittingTallies(state: MeetingsState): Readonly<Record<number, Tallies>> {
+  return Object.fromEntries(
+    discussionsOfMeeting(state).map(({ number, first, second }) => [
+      number,
+      { first: tallyVotes(first), second: tallyVotes(second) },
+    ]),
+  );
+}
+
+/** The tallies of all sittings. */
+export function talliesIn(state: MeetingsState, current = sittingTallies(state)): ReadonlyMap<number, Tallies> {
+  return Object.entries(current).reduce(
+    (all, [number, tallies]) => withEntry(all, Number(number), tallies),
     state.tallies ?? new Map<number, Tallies>(),
   );
 }
@@ -92,6 +102,13 @@ export function filmView({ games }: MeetingsState, { film, origin, stage, shot =
 /** The class is watching the film that leads up to the question, so the phones don't offer the vote yet. */
 export function isWatchingFilm(state: MeetingsState, discussion: Discussion): boolean {
   return discussion.stage === 'first-vote' && (filmView(state, discussion)?.shot ?? null) !== null;
+}
+
+/** The game, or the instance, that the class is being shown beside its correction. Null if there is none. */
+export function gamePutRight(state: MeetingsState): string | null {
+  const discussion = currentDiscussion(state);
+  const film = discussion && filmView(state, discussion);
+  return film?.shots[film.shot ?? -1] === 'put-right' ? film.session : null;
 }
 
 export function stageAfter(stage: DiscussionStage): DiscussionStage | null {

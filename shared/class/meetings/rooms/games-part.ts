@@ -1,5 +1,6 @@
 /** The list of a class's games, and their deletion. `whole/play-part.ts` adds each game, since it may belong to homework. */
 import { done } from '../../base/decision.ts';
+import { dropMomentsOf } from '../discussion/debrief-steps.ts';
 import { findClassGame } from './games.ts';
 import type { MeetingsPart } from '../types.ts';
 import type { GamesDeclaration } from './types.ts';
@@ -13,7 +14,7 @@ export const gamesPart: MeetingsPart<GamesDeclaration> = {
   internalCommands: {
     erase(state, { session, due }) {
       if (findClassGame(state, session) === null) return done();
-      return done(due ? { type: 'erased', session, due } : { type: 'erased', session });
+      return done({ type: 'erased', session, ...(due && { due }) }, ...dropMomentsOf(state, [session]));
     },
   },
   events: {

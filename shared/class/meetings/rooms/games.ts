@@ -6,7 +6,7 @@ import { campaignOutline, type Outlined, type Outline } from '#shared/engine/gam
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { gameKindIn } from '../agenda/step-traits.ts';
 import type { MeetingsState } from '../types.ts';
-import type { ClassGameEntry } from './types.ts';
+import type { ClassGameEntry, GameTitleFields } from './types.ts';
 
 /** The periods after which an instructor can have games deleted. */
 export const DELETING_DAYS = [7, 30] as const;
@@ -17,6 +17,11 @@ export const KEEP_DAYS = [...DELETING_DAYS, 90, 365] as const;
 
 export function findClassGame({ games }: MeetingsState, session: string): ClassGameEntry | null {
   return games.find((one) => one.session === session && !one.gone) ?? null;
+}
+
+export function titleFieldsOf({ roomNumber, battle, night, gameNumber, assignment }: GameTitleFields): GameTitleFields {
+  const fields = Object.entries({ roomNumber, battle, night, gameNumber, assignment });
+  return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
 }
 
 /** Whether an earlier release has graded games of this scope. Its rule then continues to give the scope's grade. */

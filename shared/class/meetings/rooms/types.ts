@@ -69,6 +69,8 @@ export interface ClassGameEntry {
   readonly night?: number;
   /** Which of its room's battles it was, from 1. */
   readonly battle?: number;
+  /** The same for a game that is neither a battle nor a night. */
+  readonly gameNumber?: number;
   /** Present if the games of its step count as one activity. */
   readonly activity?: Activity;
   /** The start time in milliseconds since 1970. Null if it was not recorded. */
@@ -79,3 +81,6 @@ export interface ClassGameEntry {
   /** The number of the assignment, for games that were attempts at one. */
   readonly assignment?: number;
 }
+
+/** What a game's title is made of. */
+export type GameTitleFields = Pick<ClassGameEntry, 'roomNumber' | 'battle' | 'night' | 'gameNumber' | 'assignment'>;

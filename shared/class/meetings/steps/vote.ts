@@ -1,5 +1,6 @@
 /** A vote on the instructor's own question, and a discussion of moments from the games or of a concept. */
 import * as v from 'valibot';
+import { wholeNumber } from '#shared/engine/game/schemas.ts';
 import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
 import {
   AGENDA_LIMITS,
@@ -145,7 +146,7 @@ export const discussionPart: MeetingsPart<DiscussionDeclaration> = {
     // Starting afresh forgets the current meeting's questions, which are the last ones.
     stepped: ({ discussions, sitting }, { afresh }) =>
       afresh ? { discussions: discussions.filter((one) => one.meeting !== sitting) } : {},
-    'meeting-ended': (state) => ({ tallies: talliesIn(state) }),
+    'meeting-ended': (state, { tallies }) => ({ tallies: talliesIn(state, tallies) }),
     deleted: ({ discussions }, { who }) => ({
       discussions: discussions.map(({ first, second, origin, ...rest }) => ({
         ...rest,
@@ -252,12 +253,14 @@ const voting: ActivityRules = {
 };
 
 const reasons = v.exactOptional(v.literal(true));
+const loan = v.strictObject({ step: v.pipe(v.string(), v.maxLength(AGENDA_LIMITS.id)), minutes: wholeNumber });
 
 export const discussStepRules: StepRules<DiscussStep> = {
   schema: (protocols) =>
     stepSchema('discuss', {
       concept: v.exactOptional(v.picklist(allConcepts(protocols))),
       moments: v.exactOptional(v.pipe(v.array(momentSchema), v.minLength(1), v.maxLength(AGENDA_LIMITS.moments))),
+      borrowed: v.exactOptional(v.pipe(v.array(loan), v.maxLength(AGENDA_LIMITS.steps))),
       reasons,
     }),
   // As a meeting's first step, it waits for `open-moment`, because the agenda may still be in preparation.
@@ -265,8 +268,8 @@ export const discussStepRules: StepRules<DiscussStep> = {
     concept === undefined || state.agenda.since === null ? [] : openConcept(state, concept, context),
   activity: voting,
   questionPick,
-  // A concept or a debrief was chosen for what the class needed that week.
-  repeat: (step) => ((step.concept ?? step.moments) === undefined ? step : null),
+  // A concept was chosen for what the class needed that week.
+  repeat: (step) => (step.concept === undefined ? step : null),
 };
 
 export const voteStepRules: StepRules<VoteStep> = {

@@ -4,6 +4,7 @@ import { workIn } from '#shared/class/evidence/evidence.ts';
 import { recordsIn, nameIn } from '#shared/class/people/records/records.ts';
 import type { RecordId, Student } from '#shared/class/base/people.ts';
 import type { Teacher } from '#shared/class/people/team.ts';
+import { withCountedVotes } from '#shared/class/marks/whose-work/meeting-work.ts';
 import { chronicleOf } from '#shared/class/recap/chronicle-part.ts';
 import type { GameDigest } from '#shared/class/recap/game-digest.ts';
 import { taughtSteps } from '#shared/class/recap/taught-steps.ts';
@@ -51,12 +52,14 @@ export async function recapView(
     named[record.id] ??= nameIn(record, personalData.of);
     return record.id;
   };
-  const games = state.games.flatMap(({ session, at, roomNumber: room = 1, battle, night, gone }): RecapGame[] => {
+  const games = state.games.flatMap((game): RecapGame[] => {
+    const { session, at, roomNumber: room = 1, battle, night, gameNumber, gone } = game;
     const digest = gone ? undefined : digests.get(session);
-    const label = { ...(battle && { battle }), ...(night && { night }) };
+    const label = { ...(battle && { battle }), ...(night && { night }), ...(gameNumber && { gameNumber }) };
     return digest === undefined ? [] : [{ session, at, room, ...label, ...withRecords(digest, recordOf) }];
   });
-  const steps = taughtSteps(protocols, state, sitting.number, recordsIn(personalData.register));
+  const counted = withCountedVotes(state, personalData.register);
+  const steps = taughtSteps(protocols, counted, sitting.number, recordsIn(personalData.register));
   const isOwn = isOwnSitting(teacher, sitting);
   return {
     sitting,

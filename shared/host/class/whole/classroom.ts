@@ -5,6 +5,7 @@
  */
 import { stepId, type GameMoment, type ShownAgenda } from '#shared/class/meetings/agenda/agenda.ts';
 import type { ClassProtocols } from '#shared/class/base/protocol.ts';
+import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 import { sessionStream } from '../../base/stream-names.ts';
 import type { CheckedCommand, Worksheet } from '#shared/class/homework/homework.ts';
 import type { ClassCommand, ClassState, InternalClassCommand } from '#shared/class/whole/types.ts';
@@ -358,7 +359,7 @@ export class Classroom implements RegistryItem {
     }
     room?.classControl.clear(session);
     for (const presenter of [this.presence.presenter, room?.presence.presenter]) {
-      if (presenter?.cursor?.session === session) presenter.stop();
+      if (splitInstanceId(presenter?.cursor?.session ?? '').game === session) presenter?.stop();
     }
     await this.#deps.store.remove(sessionStream(session));
     this.#deps.verdicts.forget(session);

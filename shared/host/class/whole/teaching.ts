@@ -6,7 +6,7 @@ import type { ClassEvent, ClassState, ClassContext } from '#shared/class/whole/t
 import { areGamesPaused, stepId, type GameMoment } from '#shared/class/meetings/agenda/agenda.ts';
 import { meetingProtocol } from '#shared/class/meetings/sittings.ts';
 import type { ShortlistEntry } from '#shared/class/meetings/discussion/discussion-views.ts';
-import { isDiscussStep } from '#shared/class/meetings/discussion/open-discussion.ts';
+import { isDiscussStep, sittingTallies } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { shownAgenda } from '#shared/class/meetings/agenda/shown-agenda.ts';
 import { sectionLookup } from '#shared/class/people/sections.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
@@ -143,7 +143,10 @@ export class TeachingCommands {
 
   /** A sitting's marks are final, so its games are ended and marked first. If storing that fails, the sitting continues. */
   async #gather({ recalls, ...instruction }: PreparedCommand): Promise<Gathered | Refused> {
-    const endsSitting = instruction.endsSitting(this.#log.decided, this.#context({ rooms: [] }, []));
+    const endsSitting = instruction.endsSitting(
+      this.#log.decided,
+      this.#context({ rooms: [], endsSitting: false }, []),
+    );
     const unstored = endsSitting ? await this.#windUp() : null;
     if (unstored !== null) return unstored;
     const rooms = await this.#rooms.all();
@@ -156,8 +159,9 @@ export class TeachingCommands {
     };
   }
 
-  #context({ rooms, discussed, recalled }: Omit<Gathered, 'endsSitting'>, fresh: readonly Room[]): ClassContext {
+  #context({ rooms, endsSitting, discussed, recalled }: Gathered, fresh: readonly Room[]): ClassContext {
     return {
+      ...(endsSitting && { tallies: sittingTallies(withCountedVotes(this.#log.decided, this.#personalData.register)) }),
       ...(discussed && { discussed }),
       ...(recalled && { recalled }),
       fresh: fresh.map(({ code }) => code),

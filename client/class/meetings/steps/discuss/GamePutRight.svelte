@@ -8,16 +8,17 @@
   import WithViewer from '#client/ui/parts/WithViewer.svelte';
   import { originWords } from '#client/ui/words/discussion.ts';
   import type { ClassModel } from '#client/class/base/class-model.svelte.ts';
-  import { openClassGame } from '#client/class/base/open-class-game.ts';
+  import { openClassGame, openGamePutRight } from '#client/class/base/open-class-game.ts';
 
   /** The game that a debrief's question came from, without names. It fills its container. Another game creates a new component. */
   let { model, origin }: { model: ClassModel; origin: Omit<Origin, 'students'> } = $props();
 
   const protocols = playableProtocols();
   const { session, seq, seat, what, rule } = untrack(() => origin);
+  const open = untrack(() => (model.view?.role === 'student' ? openGamePutRight : openClassGame));
 </script>
 
-<Later part={async () => ({ default: await openClassGame(protocols, model, session) })}>
+<Later part={async () => ({ default: await open(protocols, model, session) })}>
   {#snippet children(game: ReplayedGame)}
     <WithViewer of={game.setting}>
       <PutRight

@@ -14,7 +14,7 @@
   import { conceptWords } from '#client/ui/words/by-id.ts';
   import { answerWords, explanationWords, questionWords } from '#client/learning/questions/words.ts';
   import { moverWords, originWords } from '#client/ui/words/discussion.ts';
-  import { splitInstanceId } from '#shared/engine/judge/instances.ts';
+  import { playedGameTitle } from '../../games/session-words.ts';
   import { sentences } from '#client/ui/words/text.ts';
   import { hidden } from '#client/class/base/hidden.svelte.ts';
   import AnswerSwitches from '#client/class/evidence/AnswerSwitches.svelte';
@@ -46,16 +46,7 @@
   const isDebrief = $derived(momentsOfStep(view.agenda.steps[view.agenda.at]).length > 0);
 
   function placeWords({ game, origin }: ShortlistEntry): string {
-    if (game === null) return m.discuss_game_deleted();
-    const { game: session, instance: fort } = splitInstanceId(origin?.session ?? '');
-    const { battle, roomNumber } = view.played.findLast((one) => one.session === session) ?? {};
-    const number = roomNumber ?? view.rooms.indexOf(game.room) + 1;
-    const room = number === 0 ? m.discuss_closed_room() : m.class_room_number({ number });
-    if (battle !== undefined) return m.discuss_battle({ room, battle });
-    if (game.night === null) return room;
-    return fort === null
-      ? m.discuss_night({ room, night: game.night })
-      : m.discuss_fort({ room, night: game.night, fort });
+    return game === null || origin === null ? m.discuss_game_deleted() : playedGameTitle(view, origin.session);
   }
 
   /** Moments often share a reason or a concept, so the title also says where each one happened. */

@@ -5,6 +5,7 @@
   import { findJoinCode } from '#shared/wire/altered-links.ts';
   import { formatCode } from '#client/platform/net/credentials.ts';
   import { forgetOwnClass } from '#client/accounts/instructor-credentials.ts';
+  import { deleteClassCopies } from '#client/replay/library/class-copies.ts';
   import TextField from '#client/ui/parts/TextField.svelte';
 
   let { model, code }: { model: ClassModel; code: string } = $props();
@@ -24,6 +25,7 @@
     isBusy = false;
     if (refusal !== null) return;
     forgetOwnClass(confirmed);
+    await deleteClassCopies(confirmed);
     await goHome();
   }
 </script>

@@ -28,7 +28,7 @@
   import TaughtAgendas from '#client/class/meetings/agenda/TaughtAgendas.svelte';
   import { byName } from '#client/class/base/by-name.ts';
   import LastMeeting from '#client/class/marks/standings/LastMeeting.svelte';
-  import { withoutDebriefs } from '#shared/class/meetings/agenda/agenda.ts';
+  import { withoutDebriefs } from '#shared/class/meetings/agenda/borrowed-time.ts';
 
   /** A meeting's agenda and, once it has begun, its attendance and results. */
   interface Props extends DashboardProps {
