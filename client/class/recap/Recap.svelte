@@ -80,7 +80,7 @@
   }
   .stage {
     grid-area: stage;
-    height: 34rem;
+    height: 46rem;
     scroll-margin-top: var(--pinned, 0);
   }
   .side {
@@ -95,7 +95,7 @@
   @media (min-width: 62rem) {
     .recap {
       flex: 1;
-      grid-template: 'stage side' minmax(28rem, 1fr) 'time time' auto / minmax(0, 1fr) 23rem;
+      grid-template: 'stage side' minmax(38rem, 1fr) 'time time' auto / minmax(0, 1fr) 23rem;
     }
     .stage {
       height: auto;

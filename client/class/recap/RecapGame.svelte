@@ -62,7 +62,7 @@
   }
 </script>
 
-<section class="card" aria-labelledby={uid}>
+<section class="card whole-names" aria-labelledby={uid}>
   <header class="line-1-2">
     <h3 class="heading-3" id={uid}>{name}</h3>
     {#if game.instances !== undefined}
@@ -82,8 +82,8 @@
         {resultWords(game.result)}
       </b>
     {/if}
+    <PicturePicker bind:shown={shown.picture} roomy={false} />
     <div class="acts line-0">
-      <PicturePicker bind:shown={shown.picture} roomy={false} />
       <button class="button plain" onclick={() => void openFull()}>{m.recap_full_replay()}</button>
       {#if !view.otherSection}<button class="button plain" onclick={lead}>{m.recap_present()}</button>{/if}
       {#if played !== undefined}
@@ -121,17 +121,13 @@
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
     height: 100%;
-    /* The player's controls stick to this card, not to the window. */
-    overflow: auto;
+    overflow: clip;
   }
   header {
     --touch: 2.25rem;
     row-gap: 0;
     padding: 2px var(--s-1) 2px var(--s-3);
     border-bottom: 1px solid var(--edge);
-  }
-  .acts {
-    margin-left: auto;
   }
   .acts :global(.plain) {
     padding-inline: var(--s-2);

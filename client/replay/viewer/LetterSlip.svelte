@@ -77,8 +77,12 @@
     overflow: hidden;
     text-overflow: ellipsis;
   }
+  :global(.whole-names) .to {
+    white-space: normal;
+  }
   /* Hide the addressee visually where space is short, because the badge shows it too. */
   :global(.packed) .to,
+  :global(.whole-names .narrow) .to,
   :global(.narrow) :not(.walking) > small .to {
     position: absolute;
     width: 1px;

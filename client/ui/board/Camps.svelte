@@ -156,4 +156,24 @@
   .many small:not(.absence) {
     display: none;
   }
+  /* A page with room for it may ask for names that wrap. The cards below them stay in line. */
+  :global(.whole-names) li {
+    grid-row: span 3;
+    grid-template-rows: subgrid;
+    align-items: start;
+  }
+  :global(.whole-names) .name {
+    align-self: stretch;
+    margin-inline: 0;
+  }
+  :global(.whole-names) .name b {
+    overflow-wrap: anywhere;
+    white-space: normal;
+  }
+  :global(.whole-names) .narrow .name {
+    flex-direction: column;
+    justify-content: start;
+    gap: 0;
+    text-align: center;
+  }
 </style>

@@ -11,7 +11,7 @@ const MAX_SQUEEZED = 0.8;
 /** A short game is stretched to at most this many times its length. */
 const MAX_STRETCHED = 3;
 /** The headings take at most this fraction of the picture's length. */
-const MAX_EDGE = 0.4;
+const MAX_EDGE = 0.45;
 
 export interface Overview {
   readonly rows: SpaceTime;

@@ -91,7 +91,7 @@
   {/if}
   {#each lanes as lane, index (`${lane.room} ${lane.student}`)}
     {const label = $derived(labelOf(lane, index))}
-    <bdi class="label one-line" title={label} data-cuts>{label}</bdi>
+    <bdi class="label">{label}</bdi>
     <div class="lane" role="group" aria-label={label}>
       {#each column.bars.filter(({ game }) => isInLane(lane, game)) as bar (bar.game.session)}
         <button
@@ -140,13 +140,14 @@
 <style>
   .lanes {
     display: grid;
-    grid-template-columns: fit-content(5.5rem) minmax(0, 1fr);
+    grid-template-columns: fit-content(min(12rem, 30%)) minmax(0, 1fr);
     align-items: center;
     gap: var(--s-1) var(--s-2);
     margin-top: var(--s-1);
   }
   .label {
     color: var(--on-valley-2);
+    overflow-wrap: anywhere;
   }
   .strip {
     display: flex;

@@ -102,6 +102,9 @@
 
   const nameOf = (seat: Seat): string | null => (seat === you ? m.board_you() : cast.player(seat));
 
+  /** Where names mustn't be cut short, a row has its officer's badge instead, and the board below it has the name. */
+  const hasWholeNames = $derived(Boolean(scroller?.closest('.whole-names')));
+
   /** Unfolding removes the button, so the focus moves to the table. */
   async function unfold(): Promise<void> {
     isUnfolded = true;
@@ -167,8 +170,9 @@
               <span class={['whose one-line', { hidden: mini && !headed }]} data-cuts>
                 {ballotLabel(n)}
                 {#if officer !== null}
-                  {#if nameOf(officer) === null}<Badge seat={officer} size="1rem" />{/if}
-                  <span class={{ hidden: nameOf(officer) === null }}>{nameOf(officer) ?? cast.seat(officer)}</span>
+                  {const name = $derived(hasWholeNames ? null : nameOf(officer))}
+                  {#if name === null}<Badge seat={officer} size="1rem" />{/if}
+                  <span class={{ hidden: name === null }}>{nameOf(officer) ?? cast.seat(officer)}</span>
                 {:else if live && you !== null && !isAcceptor(you)}
                   {m.rounds_rival()}
                 {/if}
