@@ -52,11 +52,13 @@
 
   const addressWith = (search: string): string => `${location.pathname}${search}${location.hash}`;
 
+  const { pathname } = location;
   obey();
 
   /** A link to one of a night's events leads to that event's fort. */
   function obey(): void {
-    if (session.protocol.road === undefined) return;
+    // After Back, this page is still on screen for a moment, under another page's address.
+    if (session.protocol.road === undefined || location.pathname !== pathname) return;
     const asked = new URLSearchParams(location.search).get('fort');
     const { seq, as } = replayTargetIn(location.search, session);
     const position = asked === null ? fortEventOf(session, seq) : null;
