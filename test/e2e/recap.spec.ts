@@ -14,6 +14,7 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
   const dashboard = page.url();
   const moments = page.getByRole('region', { name: 'Worth showing' });
   const game = page.getByRole('region', { name: /^Room \d, battle/ });
+  const showDiagram = () => game.getByRole('button', { name: 'Diagram', exact: true }).click();
 
   await test.step('a moment is included while the meeting is on, and the projector shows it without names', async () => {
     await page.goto(`${dashboard}?tab=meetings&meeting=1`);
@@ -35,16 +36,22 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     await expect(wall.getByRole('heading', { name: /^Put right:/ })).toBeVisible();
     await expect(wall.locator('.space-time').first()).toContainText('general 1');
     await wall.close();
+    await page.goto(`${dashboard}?tab=meetings&meeting=1`);
+    await expect(moments.getByRole('checkbox', { checked: true })).toHaveCount(1);
+    await expect(moments).not.toContainText('The debrief is');
   });
 
   await test.step('ending the demonstration opens its replay, at the move that broke a game', async () => {
     await page.getByRole('button', { name: 'End, and replay the meeting' }).click();
     await expect(page.getByText(/^Agreement broke in \d+ of \d+ battles$/)).toBeVisible();
     await expect(game).toContainText('Agreement broken');
-    await expect(game.locator('.label.breach')).toBeVisible();
+    await expect(game.locator('.board')).toBeVisible();
     await picture('recap', page);
     await lookAround(page, 'recap');
     await change(page, LOOKS[0]);
+    await showDiagram();
+    await expect(game.locator('.label.breach')).toBeVisible();
+    await expect(game.locator('.space-time')).not.toContainText('…');
   });
 
   await test.step('a mistake can be included in a debrief, but an officer’s prepare can’t', async () => {
@@ -58,12 +65,20 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     await expect(include).toBeHidden();
   });
 
-  await test.step('one student’s mistakes are listed, and hiding names removes theirs', async () => {
+  await test.step('a reload returns to the same move', async () => {
+    const caption = await game.locator('.told').textContent();
+    await expect.poll(() => new URL(page.url()).searchParams.get('at')).toMatch(/^\d{1,2}$/);
     await page.reload();
+    await expect(game.locator('.told')).toHaveText(caption);
+  });
+
+  await test.step('one student’s mistakes are listed, also after a reload, and hiding names removes theirs', async () => {
     const row = await moments.getByRole('listitem').first().innerText();
     const [, name] = /\n(\S+) · Room/.exec(row);
     const students = page.getByRole('combobox', { name: 'Whose mistakes to show' });
     await students.selectOption({ label: await students.getByText(`${name}: `).innerText() });
+    await page.waitForURL(/student=/);
+    await page.reload();
     await expect(
       page.getByRole('heading', { name: new RegExp(`^${name}: \\d+ mistakes?( and \\d+ slow moves?)? in the games$`) }),
     ).toBeVisible();
@@ -72,5 +87,17 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     await expect(page.getByRole('tabpanel')).not.toContainText(name);
     await page.getByRole('button', { name: 'Hide outcomes' }).click();
     await expect(page.getByRole('tabpanel')).not.toContainText(/broke|\d chosen/i);
+  });
+
+  await test.step('a link to a game that has been deleted says so, and opens another', async () => {
+    const link = page.url();
+    const title = await game.getByRole('heading', { level: 3 }).textContent();
+    await game.locator('summary').click();
+    await game.getByRole('button', { name: /^Delete/ }).click();
+    await game.getByText('Yes, delete permanently').click();
+    await expect(page.getByRole('region', { name: title })).toBeHidden();
+    await page.goto(link);
+    await expect(page.getByText('That game has been deleted')).toBeVisible();
+    await expect(game).toBeVisible();
   });
 });

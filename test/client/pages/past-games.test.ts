@@ -1,13 +1,17 @@
 /** Past games: what it lists, how it groups it, and how little it judges. */
 import { cleanup, fireEvent, OFFERED_PROTOCOLS, render, screen, waitFor, within } from '../support/render.ts';
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import LibraryPage from '#client/pages/LibraryPage.svelte';
 import * as http from '#client/platform/net/http.ts';
 import { rememberOwnClass } from '#client/accounts/instructor-credentials.ts';
 import { browserStore } from '#client/platform/net/solo/indexeddb-store.ts';
 import { classCredentials } from '#client/accounts/student-credentials.ts';
 import * as worker from '#client/replay/judge/judge-in-worker.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { listClassGames } from '#client/replay/library/class-games.ts';
+import { searchGames } from '#client/replay/library/past-games.ts';
+import { sessionTitle } from '#client/replay/library/words.ts';
 import { library } from '#client/replay/library/library.ts';
 import { storeOwnLog, storeRecord } from '#client/replay/library/store-session.ts';
 import { findFullestGame } from '#client/replay/library/whole-game.ts';
@@ -146,13 +150,16 @@ describe('a class’s games', () => {
   const game = (session: string, rest: object) => ({ session, room: 'ROOM22', at: Date.now(), lesson: null, ...rest });
   const games = [game('g1', { assignment: 1 }), game('g2', { meeting: 3, roomNumber: 2, battle: 1 })];
 
+  const COPY = { origin: 'class', name: 'ROOM22', codes: ['ROOM22', CLASS.code] };
+  const titleOf = (id: string) => games.find(({ session }) => session === id) ?? null;
+
   function serve(open = (session: string): object => ({ text: recordOf(session) })) {
     const answer = (path: string, session: string): object =>
       path.startsWith('/shares/games')
         ? { name: 'Systems', rehearsal: false, games }
-        : { room: 'ROOM22', lesson: null, place: null, ...open(session) };
-    vi.spyOn(http, 'post').mockImplementation((path, { session }) =>
-      Promise.resolve({ ok: true, ...answer(path, session) }),
+        : { room: 'ROOM22', lesson: null, place: null, title: titleOf(session), ...open(session) };
+    vi.spyOn(http, 'post').mockImplementation((path, { session, sessions }) =>
+      Promise.resolve({ ok: true, ...(sessions ? { titles: sessions.map(titleOf) } : answer(path, session)) }),
     );
   }
 
@@ -199,6 +206,41 @@ describe('a class’s games', () => {
     cleanup();
     await open();
     await waitFor(() => expect([screen.getByLabelText('Search').value, links()]).toEqual(['broken', ['/replay/g2']]));
+  });
+
+  test.each([
+    ['Room 2, battle 3', ['g23']],
+    ['room 3 battle 2', ['g32']],
+    ['room 2', ['g22', 'g23']],
+    ['meeting 3 ambush battle 3', ['g23', 'g203']],
+    ['房间2，第3战', ['g23']],
+  ])('are found by their titles, as in “%s”', async (value, ids) => {
+    rememberOwnClass(CLASS);
+    if (value.includes('房')) language.choose('zh');
+    onTestFinished(() => language.choose('en'));
+    const about = { trick: 'capture', times: [], quadrant: null, players: [] };
+    const many = [22, 23, 32, 203].map((id) =>
+      game(`g${id}`, { meeting: 3, roomNumber: Math.floor(id / 10), battle: id % 10, about, at: 1 }),
+    );
+    vi.spyOn(http, 'post').mockResolvedValue({ ok: true, name: 'Systems', games: many });
+    const { games: listed } = await listClassGames(OFFERED_PROTOCOLS, 'all', true);
+    const found = searchGames(OFFERED_PROTOCOLS, listed, value).map(({ id }) => id);
+    expect(found).toEqual(ids);
+  });
+
+  test.each([
+    ['the teaching team’s browser drops', rememberOwnClass, ['g2']],
+    ['a student’s browser keeps', classCredentials.remember, ['g2', 'gone']],
+  ])('%s its copy of one that the class has deleted, and titles the others', async (_, join, kept) => {
+    join(CLASS);
+    for (const id of ['g2', 'gone']) await keep(recordOf(id, { trick: 'capture' }), COPY);
+    serve();
+    await open();
+    await waitFor(async () =>
+      expect(sessionTitle(OFFERED_PROTOCOLS, (await library.find('g2')).card)).toBe('Room 2, battle 1'),
+    );
+    await waitFor(() => expect(links().sort()).toEqual(['g1', ...kept].map((id) => `/replay/${id}`)));
+    expect(screen.queryByRole('button', { name: /^Delete.*Room 2, battle 1/ })).toBeNull();
   });
 
   test('aren’t listed twice for a student who has a stored copy, or at all if the class withholds the record', async () => {

@@ -1,10 +1,11 @@
 /** What Past games may list and open of a class. */
 import { expect, test } from 'vitest';
-import { listGames, openGame } from '#server/http/class-games.ts';
+import { gameTitles, listGames, openGame } from '#server/http/class-games.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { BattleClass } from '../../support/battle-class.ts';
 import { post } from '../../support/sharing.ts';
+import { GAMES, playedClass } from '../../support/taught-class.ts';
 import { teamClass } from '../../support/team-class.ts';
 
 test('students get their own room’s finished games, and only their own seat during a vote', async () => {
@@ -61,6 +62,18 @@ test('a game’s summary gives the red army’s tactic, times and result; only s
   await live.pass(5);
   await live.teach({ type: 'open-moment', ask: true });
   expect((await first(ada.token, 'latest')).about).toMatchObject({ quadrant: null, players: [] });
+});
+
+test('a game keeps its title when an earlier one is deleted, which then has none', async () => {
+  const live = await playedClass('titles', GAMES.lessons, 6, 20);
+  for (const to of [2, 1, 1]) await live.teach({ type: 'go', from: live.desk.view.agenda.at, to });
+  const sessions = live.desk.view.played.map(({ session }) => session);
+  const titlesFor = (token: string) => gameTitles({ code: live.code, token, sessions }, live.server.host);
+  const titles = [1, 2].map((gameNumber) => ({ roomNumber: 1, gameNumber }));
+  expect(await titlesFor(live.people[0].token)).toEqual({ titles });
+  await live.desk.ask('deleteSession', { session: sessions[0] });
+  expect(await titlesFor(live.token)).toEqual({ titles: titles.with(0, null) });
+  expect(await titlesFor(newToken())).toMatchObject({ code: 'bad-token' });
 });
 
 test('an assistant gets only their sections’ games, and a withdrawn key gets none', async () => {

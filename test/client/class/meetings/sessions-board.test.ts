@@ -42,7 +42,7 @@ describe('a finished game in the list', () => {
     await answerAll();
     screen.getByText(/^Consensus reached: \d\d:\d\d/);
     screen.getByText('goal reached');
-    await press('Lead the debrief: Meeting 1, room 1');
+    await press('Lead the debrief: Meeting 1 · Room 1');
     expect(onlead).toHaveBeenCalledExactlyOnceWith('g1', { seq: expect.any(Number), at: expect.any(Number) });
   });
 
@@ -67,9 +67,9 @@ describe('a finished game in the list', () => {
     open(dashboard({ played: all }));
     await answerAll();
     const names = () => rows().map(({ textContent }) => textContent);
-    expect(names()).toEqual(['Meeting 2, room 1', 'Homework 3, room ZZZ 222', 'Meeting 1, room ZZZ 222']);
+    expect(names()).toEqual(['Meeting 2 · Room 1', 'Homework 3 · Room ZZZ 222', 'Meeting 1 · A closed room']);
     await fireEvent.change(screen.getByLabelText('Games to show'), { target: { value: 'Homework 3' } });
-    expect(names()).toEqual(['Homework 3, room ZZZ 222']);
+    expect(names()).toEqual(['Homework 3 · Room ZZZ 222']);
     await press('All moves (CSV)');
     await answerAll();
     expect(statuses()).toContain('Downloaded 1 game.');
@@ -120,7 +120,7 @@ describe('the list of games', () => {
     });
     expect(screen.getByText('Games in progress aren’t included.')).toBeTruthy();
     expect(screen.queryByRole('button', { name: /Meeting 2/ })).toBeNull();
-    expect(button('Delete: Meeting 1, room 1')).toBeTruthy();
+    expect(button('Delete: Meeting 1 · Room 1')).toBeTruthy();
   });
 
   test('a game without a verdict is fetched five times, and then only on “Try again”', async () => {
@@ -178,7 +178,7 @@ describe('saving', () => {
     );
     expect(statuses()).toContain('Downloaded 13 games.');
     expect(screen.getByRole('alert').textContent).toBe(
-      'The download leaves out what couldn’t be loaded: Meeting 1, room 1.',
+      'The download leaves out what couldn’t be loaded: Meeting 1 · Room 1.',
     );
     const files = unzipSync(new Uint8Array((await saved[0]?.blob.arrayBuffer()) ?? new ArrayBuffer()));
     expect(Object.keys(files)).toHaveLength(2 * 13 + 1);

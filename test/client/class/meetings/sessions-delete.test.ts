@@ -42,11 +42,11 @@ describe('deleting', () => {
   test('a game is deleted only after a confirmation, which a double click doesn’t give and a blur cancels', async () => {
     open(dashboard({ played: played(2) }));
     await answerAll();
-    await press('Delete: Meeting 2, room 1');
+    await press('Delete: Meeting 2 · Room 1');
     await fireEvent.click(button('Yes, delete permanently'), { detail: 2 });
     await fireEvent.blur(button('Yes, delete permanently'));
     expect(asked).toEqual([]);
-    await press('Delete: Meeting 2, room 1');
+    await press('Delete: Meeting 2 · Room 1');
     await press('Yes, delete permanently');
     expect(asked.map(({ name, request }) => [name, request])).toEqual([['deleteSession', { session: 'g2' }]]);
     await answerAll(() => ({ ok: true }));
@@ -64,7 +64,7 @@ describe('deleting', () => {
       return sessionIn(request) === 'g2' ? refused('unknown-session') : { ok: true };
     });
     expect(order).toEqual(['deleteSession g3', 'deleteSession g2', 'deleteSession g1']);
-    expect(screen.getByRole('alert').textContent).toBe('Couldn’t delete Meeting 2, room 1.');
+    expect(screen.getByRole('alert').textContent).toBe('Couldn’t delete Meeting 2 · Room 1.');
     await rerender({ view: dashboard() });
     expect(statuses()).toContain('Deleted 2 games.');
   });

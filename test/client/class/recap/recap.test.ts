@@ -1,7 +1,7 @@
-/** How a recap is laid out, where its playhead goes, and how its moments get into an agenda. */
+/** How a recap is laid out, where its playhead goes, and what its address holds. */
 import { describe, expect, test } from 'vitest';
-import { withDebrief, withMoment } from '#client/class/recap/model/debrief-steps.ts';
-import { targetAfter, targetAtTime, targetOfGame } from '#client/class/recap/model/target.ts';
+import { choicesIn, fieldsOf } from '#client/class/recap/model/choices.ts';
+import { hasGame, targetAfter, targetAtTime, targetOfGame } from '#client/class/recap/model/target.ts';
 import { columnsOf, lanesOf, marksOverTime, playerLanesOf } from '#client/class/recap/model/timeline.ts';
 import { headlineWords, stepResultWords } from '#client/class/recap/model/words.ts';
 
@@ -90,25 +90,31 @@ describe('the playhead', () => {
   });
 });
 
-describe('including a moment', () => {
-  const [first, second] = [4, 9].map((seq) => ({ session: 'a', seq, seat: 'A1' }));
-  const steps = ['arrive', 'battles', 'end'].map((kind) => ({ id: kind, kind, minutes: 5 }));
-  const include = (before, at, moment, isIn = true) =>
-    withDebrief(
-      before,
-      at,
-      (moments) => withMoment(moments, moment, isIn),
-      () => 'new',
-    );
+describe('the address', () => {
+  const stopped = mark(7, { kind: 'stopped', instance: 3 });
+  const recap = {
+    games: [game('battle', 1, 0), game('night', 1, 0, { instances: [[3, 0]], marks: [stopped] })],
+    names: { r1: 'Ana' },
+  };
+  const read = (fields) => choicesIn((name) => fields[name] ?? null, recap, ['accepting']);
 
-  test('adds one debrief after the current step, which goes again with its last moment', () => {
-    const both = include(include(steps, 1, first), 1, second);
-    expect(both).toEqual(steps.toSpliced(2, 0, { id: 'new', kind: 'discuss', minutes: 8, moments: [first, second] }));
-    expect(include(include(both, 1, first, false), 1, second, false)).toEqual(steps);
+  test.each([
+    [{ session: 'battle', seq: 0, isVeiled: true }],
+    [{ session: 'night.3', seq: 7 }],
+    [{ session: 'night.3', seq: 7, stopped: { seat: 'A1', rule: 'G3', student: 'r1' } }],
+  ])('gives back the choices with the target %j, and has no name', (target) => {
+    const choices = { student: 'r1', concept: 'accepting', showsStopped: true, picture: 'diagram', target };
+    expect(read(fieldsOf(choices))).toEqual(choices);
+    expect(JSON.stringify(fieldsOf(choices))).not.toContain('Ana');
   });
 
-  test('leaves alone a debrief that the class has already had', () => {
-    const moments = include(include(steps, 0, first), 2, second).map((step) => step.moments);
-    expect(moments).toEqual([undefined, [first], undefined, [second], undefined]);
+  test('opens on the board, and ignores whatever the recap lacks', () => {
+    const fields = { student: 'constructor', concept: 'x', picture: 'both', game: 'battle', at: '-1', stopped: 'A1' };
+    expect(read(fields)).toEqual({ ...read({}), picture: 'board', target: { session: 'battle' } });
+  });
+
+  test('may name a game or a fort that is gone', () => {
+    const ids = ['battle', 'night.3', 'deleted', 'battle.1', 'night', 'night.4'];
+    expect(ids.filter((id) => hasGame(recap, id))).toEqual(['battle', 'night.3']);
   });
 });

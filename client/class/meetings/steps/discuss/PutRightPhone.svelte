@@ -26,10 +26,10 @@
   .game {
     height: max(36rem, 100dvh - 10rem);
   }
-  /* Time runs down on a phone, so each game needs the height of a screen. */
+  /* Time runs down on a phone, so each game needs more height. The second still begins on the first screen. */
   @media (max-width: 36rem) {
     .game {
-      --side-height: 32rem;
+      --side-height: 26rem;
       height: auto;
     }
   }

@@ -113,6 +113,15 @@ describe('the dashboard', () => {
     await term.teach({ type: 'advance-discussion', discussion: 1, stage: 'revealed', skip: true });
     const { first, outcome } = (await term.enter(unknown)).discussion;
     expect([first, outcome.first]).toEqual([other, { [own]: 1 }]);
+
+    async function pastVotes() {
+      const { recap } = accepted(await term.instructor.request('recap', { meeting: 1 }));
+      const { meeting } = accepted(await term.instructor.request('meeting', { meeting: 1 }));
+      return [recap.steps.find(({ kind }) => kind === 'vote').result.rounds[0].all, meeting.votes[0].first];
+    }
+    expect(await pastVotes()).toEqual([1, { [own]: 1 }]);
+    await term.nextMeeting();
+    expect(await pastVotes()).toEqual([1, { [own]: 1 }]);
   });
 
   test('counts a student once who solves the warm-up on two devices', async () => {

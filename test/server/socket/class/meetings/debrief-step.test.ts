@@ -1,6 +1,7 @@
 /** A discussion of the moments that the instructor has included from a recap. */
 import { expect, test } from 'vitest';
 import { writeAgendaFile } from '#shared/class/material/agenda-file.ts';
+import { NOT_BEGUN, withDebrief } from '#shared/class/meetings/discussion/debrief-steps.ts';
 import { assistantOf, GAMES, momentOf, recapOf, taughtClass } from '../../../../support/taught-class.ts';
 
 const step = (kind) => ({ kind, minutes: 3, id: kind });
@@ -33,6 +34,13 @@ test.each(Object.keys(GAMES))(
       expect([outcome.question, outcome.origin]).toMatchObject([previews[i].question, moment]);
       expect(outcome.origin).not.toHaveProperty('students');
       expect([film.shots, voted.first, hasMore]).toEqual([['put-right'], 6, i < moments.length - 1]);
+
+      const phone = live.people[0].line;
+      expect(await phone.ask('debrief', { putRight: true })).toMatchObject({ code: 'not-led' });
+      await live.teach({ type: 'show-shot', discussion: i + 1, shot: 0 });
+      expect(live.people[0].received.findLast(({ name }) => name === 'class').text).toContain('"putRight":true');
+      const { text } = await live.desk.ask('session', { session: moment.session });
+      expect(await phone.ask('debrief', { putRight: true })).toEqual({ ok: true, session: moment.session, text });
     }
   },
 );
@@ -49,6 +57,36 @@ test('a debrief goes on without the moments of a deleted game, even if none is l
     await live.desk.ask('deleteSession', { session: one });
   await live.teach({ type: 'open-moment', ask: true });
   expect(live.desk.view.discussion).toMatchObject({ stage: 'first-vote', played: false });
+});
+
+test.each([
+  ['deleted', (live, session) => live.desk.ask('deleteSession', { session })],
+  ['expired', (live, session) => live.server.host.classes.expire(live.code, [session])],
+])('a game that is %s leaves every meeting’s debrief, which gives its time back', async (_, erase) => {
+  const live = await taughtClass('dropped', GAMES.nights);
+  const moments = (await recapOf(live)).moments.map(momentOf);
+  const plain = [step('arrive'), { ...step('brief'), minutes: 40 }, step('end')];
+  const withMoments = (some) =>
+    withDebrief(
+      plain,
+      NOT_BEGUN,
+      () => some,
+      () => 'debrief',
+    );
+  const steps = withMoments(moments);
+  await live.teach({ type: 'set-steps', steps });
+  await live.teach({ type: 'set-steps', meeting: 1, steps });
+  await live.teach({ type: 'add-meeting', id: 'later', topic: null, protocol: 'paxos', steps });
+  let left = moments;
+  while (left.length > 0) {
+    const [session] = left[0].session.split('.');
+    left = left.filter((one) => !one.session.startsWith(session));
+    await erase(live, session);
+    await live.pass(1);
+    for (const meeting of [1, 2, 'later'])
+      expect((await live.desk.ask('meeting', { meeting })).meeting.steps).toEqual(withMoments(left));
+  }
+  expect(live.desk.view.agenda.steps).toEqual(plain);
 });
 
 test('a debrief stays out of agenda files, class files and the next meeting', async () => {
