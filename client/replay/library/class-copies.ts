@@ -56,6 +56,8 @@ export async function refreshedCard(card: SessionSummary): Promise<SessionSummar
 
 /** Call it when this browser has deleted one of a class's games, or without `session` the whole class. */
 export async function deleteClassCopies(code: string, session?: string): Promise<void> {
-  const cards = (await library.list()).filter((card) => classOf(card) === code);
-  await deleteGames(cards.filter((card) => sessionOf(card) === (session ?? sessionOf(card))).map(({ id }) => id));
+  const isDeleted = (card: SessionSummary): boolean =>
+    classOf(card) === code && (session === undefined || sessionOf(card) === session);
+  const ids = (await library.list()).filter(isDeleted).map(({ id }) => id);
+  if (ids.length > 0) await deleteGames(ids);
 }

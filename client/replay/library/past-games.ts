@@ -92,10 +92,16 @@ export function campaignStars(games: GameGroup): { readonly stars: number; reado
   return { stars, most: STARS_A_NIGHT * (last.length - (last.first ?? 1) + 1) };
 }
 
-const searchable = (text: string): string => plainKey(plainText(text)).replaceAll(',', ' ').replaceAll(/\s+/g, ' ');
+/** Chinese is typed without the spaces that the interface puts around a number. */
+const CHINESE_SPACES = /(?<=\p{sc=Han}) (?=\d+(?![\w:]))|(?<=第 ?\d+) /gu;
 
-/** A word, with any number that follows it. Chinese has no spaces, so there a number also ends its word. */
-const TERM = /\p{sc=Han}+(?: ?\d+(?![\w:]))?|[^\s\p{sc=Han}]+(?: \d+(?![\w:]))?/gu;
+const searchable = (text: string): string =>
+  plainKey(plainText(text))
+    .replaceAll(/[\s,]+/g, ' ')
+    .replaceAll(CHINESE_SPACES, '');
+
+/** A word, with any number that follows it. */
+const TERM = /\S+(?: \d+(?![\w:]))?/g;
 
 /** A number belongs to the word before it, or "room 2, battle 3" would find every game that has a 2 and a 3. */
 function hasTerm(text: string, term: string): boolean {

@@ -46,6 +46,7 @@ export const played = (count: number): readonly PlayedGame[] =>
     meeting: i + 1,
     room: 'K7Q4MX',
     session: `g${i + 1}`,
+    roomNumber: 1,
     at: null,
     lesson: null,
     gone: false,

@@ -18,7 +18,7 @@ import { withNamesInFiles } from './field-names.ts';
 const DIGESTS = {
   7: { lines: [73, 24, 64, 31], digest: '1c23aec4a9faf482' },
   8: { lines: [73, 24, 65, 35], digest: 'ace688798f7c7bee' },
-  9: { lines: [73, 24, 72, 39], digest: 'f1e3950e86682541' },
+  9: { lines: [73, 24, 72, 39], digest: 'c07b59d724f183c1' },
 };
 
 const LOGS = ['class', 'term', 'prepared', 'battles'];

@@ -40,6 +40,6 @@ export async function deleteGame(
   { session }: Pick<PlayedGame, 'session'>,
 ): Promise<boolean> {
   const { ok } = await withRetry(() => request('deleteSession', { session }));
-  if (ok) await deleteClassCopies(code, session);
+  if (ok) void deleteClassCopies(code, session);
   return ok;
 }

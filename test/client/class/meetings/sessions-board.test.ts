@@ -34,7 +34,15 @@ beforeEach(begin);
 afterEach(end);
 
 describe('a finished game in the list', () => {
-  const game = { room: 'K7Q4MX', at: null, lesson: 'one-officer', gone: false, round: 1, session: 'g1' } as const;
+  const game = {
+    room: 'K7Q4MX',
+    at: null,
+    lesson: 'one-officer',
+    gone: false,
+    round: 1,
+    session: 'g1',
+    roomNumber: 1,
+  } as const;
 
   test('shows its result, and its debrief begins at its turning point', async () => {
     const onlead = vi.fn();
@@ -67,7 +75,7 @@ describe('a finished game in the list', () => {
     open(dashboard({ played: all }));
     await answerAll();
     const names = () => rows().map(({ textContent }) => textContent);
-    expect(names()).toEqual(['Meeting 2 · Room 1', 'Homework 3 · Room ZZZ 222', 'Meeting 1 · A closed room']);
+    expect(names()).toEqual(['Meeting 2 · Room 1', 'Homework 3 · Room ZZZ 222', 'Meeting 1 · Room 1']);
     await fireEvent.change(screen.getByLabelText('Games to show'), { target: { value: 'Homework 3' } });
     expect(names()).toEqual(['Homework 3 · Room ZZZ 222']);
     await press('All moves (CSV)');
