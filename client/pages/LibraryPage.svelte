@@ -92,9 +92,12 @@
     }
   }
   async function refreshStored(): Promise<void> {
+    const before = own;
     await load();
     await refreshClassCopies();
     await load();
+    // The classes' lists may still have a game that has been deleted.
+    if (own.length < before.length) await loadClasses();
   }
   void refreshStored();
   void loadClasses();

@@ -87,12 +87,15 @@
       <button class="button plain" onclick={() => void openFull()}>{m.recap_full_replay()}</button>
       {#if !view.otherSection}<button class="button plain" onclick={lead}>{m.recap_present()}</button>{/if}
       {#if played !== undefined}
-        <GameMenu
-          {name}
-          students={null}
-          fetch={() => fetchGame(protocols, model.request, played)}
-          ondelete={model.may('co-instructor') ? () => void remove() : null}
-        />
+        <!-- The next game mustn't find Delete still open. -->
+        {#key game.session}
+          <GameMenu
+            {name}
+            students={null}
+            fetch={() => fetchGame(protocols, model.request, played)}
+            ondelete={model.may('co-instructor') ? () => void remove() : null}
+          />
+        {/key}
       {/if}
     </div>
     <Fault of={error} />
