@@ -258,7 +258,7 @@ test('the list of game moments to discuss labels each with its room, battle and 
   const origin = { session: 'game', seat: 'A2', what: 'correct', rule: null, students: [] };
   const generated = { id: 'first', question, origin: null, upset: null, erring: 0, game: null, asked: null };
   const moment = { ...generated, id: 'second', origin, game: { room: 'C', night: null } };
-  const played = [{ session: 'game', room: 'C', battle: 2 }];
+  const played = [{ session: 'game', room: 'C', roomNumber: 3, battle: 2 }];
   show(Shortlist, { rooms: ['A', 'B', 'C'], played }, { shortlist: { moments: [generated, moment] } });
   expect(await screen.findByRole('radio', { name: /Room 3, battle 2, general 2/ })).toBeTruthy();
   expect(screen.queryByText(/^The answer is/)).toBeNull();

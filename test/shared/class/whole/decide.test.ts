@@ -171,7 +171,7 @@ describe('rounds', () => {
   test('a game from an older log has no start time', () => {
     const state = given(...TWO, { type: 'played', room: 'R1', session: 'g' });
     expect(state.games).toEqual([
-      { round: 1, room: 'R1', roomNumber: 1, session: 'g', at: null, lesson: null, gone: false },
+      { round: 1, room: 'R1', roomNumber: 1, gameNumber: 1, session: 'g', at: null, lesson: null, gone: false },
     ]);
   });
 
@@ -191,7 +191,7 @@ describe('rounds', () => {
       events(decideClassInternal(PROTOCOLS, before, { type: 'erase', session, due }));
     const after = [...erase('a', true)(state), ...erase('b', false)(state)].reduce(withEvent, state);
     expect(after.games).toEqual([
-      { round: 1, room: 'R1', roomNumber: 1, session: 'a', at: 5, lesson: null, gone: true },
+      { round: 1, room: 'R1', roomNumber: 1, gameNumber: 1, session: 'a', at: 5, lesson: null, gone: true },
     ]);
     expect(erase('a', true)(after)).toEqual([]);
     expect(erase('a', false)(after)).toEqual([]);
@@ -220,7 +220,7 @@ describe('rounds', () => {
       decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R1', session: 'g', at: 5 }),
     ).reduce(withEvent, state);
     expect(after.games).toEqual([
-      { round: 2, room: 'R1', roomNumber: 1, session: 'g', at: 5, lesson: null, gone: false },
+      { round: 2, room: 'R1', roomNumber: 1, gameNumber: 1, session: 'g', at: 5, lesson: null, gone: false },
     ]);
     refused(decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R7', session: 'g', at: 5 }), 'not-in-class');
   });

@@ -75,7 +75,7 @@ describe('a class’s stored state', () => {
     await instructor.until(() => instructor.desk.played.length === 1, 'the game');
     const session = instructor.desk.played[0]?.session ?? '';
     expect(instructor.desk.played).toEqual([
-      { meeting: 1, round: 1, room, roomNumber: 1, session, at: 1_000_000, lesson: null, gone: false },
+      { meeting: 1, round: 1, room, roomNumber: 1, gameNumber: 1, session, at: 1_000_000, lesson: null, gone: false },
     ]);
     expect(await instructor.request('session', { session })).toMatchObject({ ok: true, verdict: null, ended: null });
     today = 1_600_000;
