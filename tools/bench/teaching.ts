@@ -8,6 +8,9 @@
  * button, leave early or do nothing, and none ever sees a key. `missShown` also counts students who happened to move correctly, so that there was nothing
  * to show. The `listed` figures are the shares who are listed for help after the battles: of those who are lost, have one
  * misconception, or are sound.
+ *
+ * Other classes take three weeks, in which students keep, lose or gain a misconception, or never have one. The targets are for
+ * the usual homework, which goes on until each concept is mastered. `fixedSet` has one class with a set of 25 questions instead.
  */
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
@@ -17,6 +20,7 @@ import { searchFigures } from './support/consequences.ts';
 import { isOneButton, ONE_BUTTON } from '#shared/simulation/habits.ts';
 import { conceptsNeedingWork, type ConceptStanding } from '#shared/class/evidence/standing.ts';
 import { NEWEST_GENERATOR } from '#shared/learning/questions/question.ts';
+import { teachThreeWeeks, threeWeeksFigures, type ThreeWeeks } from './support/three-weeks.ts';
 import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {
@@ -44,6 +48,13 @@ const TARGETS: Targets = {
     about: 'The first of those after the homework, leaving out students who mastered the concept.',
   },
   'needWork.afterHomework.sound': { most: 0.1, about: 'The second of those after the homework.' },
+  'threeWeeks.found': {
+    least: 0.95,
+    about: 'Of those who have a misconception in a week and haven’t just mastered it, the share who need work on it.',
+  },
+  'threeWeeks.aboveSound': { least: 0.95, about: 'The share of them who are listed above every sound student.' },
+  'threeWeeks.cleared': { least: 0.9, about: 'Of those who lose one, the share who are cleared within that week.' },
+  'threeWeeks.lostUnderstood': { most: 0, about: 'The times that a student who stays right lost “understood”.' },
   diagnosed: {
     least: 0.8,
     about:
@@ -219,8 +230,26 @@ const needWork = {
   afterHomework: standingFigures(classes.flat(), 'afterHomework'),
 };
 console.table(needWork);
+const terms: ThreeWeeks[] = [];
+for (let seed = 1; seed <= Math.ceil(SEEDS / 2); seed += 1)
+  terms.push(await teachThreeWeeks(`term ${seed}`, 'mastery'));
+const threeWeeks = threeWeeksFigures(terms);
+const fixedSet = threeWeeksFigures([await teachThreeWeeks('fixed set', 'questions')]);
+console.table({ threeWeeks, fixedSet });
 const practice = practiceFigures();
 console.table(practice);
 const search = searchFigures(50 * SEEDS);
 console.table(search);
-report({ seeds: SEEDS, students: HABITS.length, ...figuresOf(classes.flat()), needWork, practice, search }, TARGETS);
+report(
+  {
+    seeds: SEEDS,
+    students: HABITS.length,
+    ...figuresOf(classes.flat()),
+    needWork,
+    threeWeeks,
+    fixedSet,
+    practice,
+    search,
+  },
+  TARGETS,
+);

@@ -1,8 +1,11 @@
 /** Where a student stands on a concept, and what that makes of a class. */
 import { describe, expect, test } from 'vitest';
+import { answerEvidence } from '#shared/class/evidence/evidence.ts';
+import { attemptsIn, attemptsOfTrails, withAttempts } from '#shared/class/evidence/first-attempts.ts';
+import { conceptsNeedingWork, needOf, needsPractice, standingsOf, withStage } from '#shared/class/evidence/standing.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
-import { carriedAfter, conceptsNeedingWork, needsPractice, standingsOf } from '#shared/class/evidence/standing.ts';
-import { trailsOf } from '#shared/engine/replay/letter-trails.ts';
+import { generateQuestion, versionedSeed } from '#shared/learning/questions/question.ts';
+import { SIDES } from '#shared/protocols/paxos/questions/sides.ts';
 import { ALL_PROTOCOLS as PROTOCOLS } from '#shared/protocols/registry.ts';
 
 /**
