@@ -15,6 +15,8 @@
   import { classProtocols, loadedProtocolOf } from '../class/base/class-protocols.ts';
   import TeachTab from '../class/whole/dashboard/TeachTab.svelte';
   import RoomFull from '../class/meetings/rooms/RoomFull.svelte';
+  import Seating from '../class/meetings/rooms/Seating.svelte';
+  import SeatingLink from '../class/meetings/rooms/SeatingLink.svelte';
   import StudentMarks from '../class/marks/gradebook/StudentMarks.svelte';
   import StudentsTab from '../class/whole/dashboard/students/StudentsTab.svelte';
   import MarksTab from '../class/whole/dashboard/MarksTab.svelte';
@@ -36,7 +38,6 @@
   import WayBackIn from '../class/people/access/WayBackIn.svelte';
   import DamagedRecords from '../class/people/records/DamagedRecords.svelte';
   import RecordNotices from '../class/people/records/RecordNotices.svelte';
-  import type { StudentFilter } from '../class/whole/dashboard/students/student-list.ts';
   import { rehearsalOf } from '../class/meetings/rehearsal/rehearsal.ts';
   import { gameWords } from '../class/meetings/games/session-words.ts';
   import { DashboardAddress } from '../class/base/dashboard-address.ts';
@@ -71,7 +72,7 @@
   provideClassReplays(model);
   onDestroy(() => model.closeWhenAnswered());
 
-  let filter = $state<StudentFilter>('all');
+  let filter = $state<'all' | 'review'>('all');
 
   const view = $derived(model.view?.role === 'instructor' ? withRosterNames(model.view) : null);
   provideCast(() => view?.settings.room ?? {});
@@ -161,6 +162,13 @@
   {/if}
 {/snippet}
 
+{#snippet betweenMeetings()}
+  {#if view && !view.otherSection}
+    <p><SeatingLink {view} /></p>
+  {/if}
+  {@render access()}
+{/snippet}
+
 {#if trouble === 'removed' || trouble?.code === 'bad-token'}
   <NoLink code={credential.code} replaced onrecovered={oncredential} />
 {:else}
@@ -230,8 +238,10 @@
             bind:opened={address.room}
             onlead={(session: string) => lead(session, address.room)}
           />
+        {:else if address.showsSeating && !view.otherSection}
+          <Seating {model} {view} onclose={() => address.showStep()} />
         {:else if tab === 'teach' && view.recess}
-          <MeetingSummary {model} {view} sitting={view.recess} {access} />
+          <MeetingSummary {model} {view} sitting={view.recess} access={betweenMeetings} />
         {:else if tab === 'teach' && view.otherSection}
           <p class="readable">{m.team_other_section()}</p>
           <p><button class="button primary" onclick={() => (address.tab = 'meetings')}>{m.team_start_own()}</button></p>

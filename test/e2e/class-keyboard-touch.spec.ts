@@ -35,7 +35,8 @@ test('an instructor seats and moves students, and starts, opens, ends and restar
   const [first] = students;
   const tab = (name: string) => page.getByRole('tab', { name });
   await byKeyboard(page, tab('Teach'), 'ArrowRight');
-  await byKeyboard(page, tab('Meetings'), 'ArrowRight');
+  await byKeyboard(page, tab('Meetings'), 'Home');
+  await byKeyboard(page, instructor.seating);
   await byKeyboard(page, instructor.button('Seat waiting students (7)'));
   await first?.enterRoom();
   const { room = '', seat } = first?.desk.place ?? {};
@@ -50,7 +51,7 @@ test('an instructor seats and moves students, and starts, opens, ends and restar
   // A student who hasn't entered their room is soon listed as offline.
   for (const student of students) await student.enterRoom();
 
-  await byKeyboard(page, tab('Students'), 'Home');
+  await byKeyboard(page, instructor.button('Back to the class'));
   await planOneGame(page);
   await byKeyboard(page, instructor.next('Start games'));
   await expect(instructor.card(2)).toContainText('Nothing chosen');

@@ -105,6 +105,8 @@ test('a class’s screens pass the visual checks, from its opening to its record
   const player = await pageFor(ann, code, browser, options);
   await lookAround(player, 'class-waiting', LOOKS);
 
+  await goTo(page, 'teach');
+  await page.getByRole('link', { name: /^(Seating|席位安排)$/ }).click();
   await press(page, /\(3\)|（3）/);
   await expect(page.getByRole('button', { name: /Ann/ })).toBeVisible();
   await lookAround(page, 'class-desk-seats', LOOKS);

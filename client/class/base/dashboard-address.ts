@@ -8,7 +8,6 @@ export type DashboardTab = (typeof TABS)[number];
 /** Maps tab names from earlier releases, which bookmarks may still use, to current tabs. Other names open the first tab. */
 const FORMER_TABS = new Map<string | null, DashboardTab>([
   ['people', 'students'],
-  ['seats', 'students'],
   ['lessons', 'meetings'],
   ['sessions', 'meetings'],
 ]);
@@ -41,6 +40,11 @@ export class DashboardAddress {
   /** Changing the tab keeps the open room open. */
   set tab(tab: DashboardTab) {
     this.#show(tab, this.room);
+  }
+
+  /** The Teach tab shows the seating in place of the current step. */
+  get showsSeating(): boolean {
+    return queryParam('tab') === 'seats';
   }
 
   get room(): string | null {
@@ -111,7 +115,7 @@ export class DashboardAddress {
     void setTabQuery(this.#code, { tab: 'marks', ...(column !== null && { column }) }, false);
   }
 
-  /** Shows the class's current step, closing any room or debrief that covers it. */
+  /** Shows the class's current step, closing the room, seating or debrief that covers it. */
   showStep(): void {
     this.#show('teach', null);
   }

@@ -67,9 +67,14 @@ export class Instructor extends Person {
     await this.button('Go to this step').click();
   }
 
+  get seating(): Locator {
+    return this.page.getByRole('link', { name: 'Seating' });
+  }
+
   /** All of them by hand, where the plan is not followed. */
   async seatWaiting(count: number): Promise<void> {
-    await this.tab('Students');
+    await this.tab('Teach');
+    await this.seating.click();
     await this.button(`Seat waiting students (${count})`).click();
   }
 

@@ -33,6 +33,8 @@
     board?: Snippet<[PersonInRoom]>;
     /** Leaves out who has erred, even if outcomes aren't hidden. */
     isDiscreet?: boolean;
+    /** Shown at the end of the heading's line. */
+    link?: Snippet;
   }
   let {
     model,
@@ -43,6 +45,7 @@
     picked = $bindable(null),
     board,
     isDiscreet = false,
+    link,
   }: Props = $props();
 
   const uid = $props.id();
@@ -99,6 +102,7 @@
   <div class="top line-2">
     <h2 class="heading-5" id={uid}>{m.people_heading()}</h2>
     {#if inTrouble > 0}<span class="chip">{m.people_in_trouble({ count: inTrouble })}</span>{/if}
+    {#if link}<span class="link">{@render link()}</span>{/if}
   </div>
   {#if entries.length > 0}
     <PeopleList
@@ -152,6 +156,9 @@
 <style>
   .top {
     min-height: var(--touch);
+  }
+  .link {
+    margin-left: auto;
   }
   .calm {
     padding: var(--s-3);

@@ -4,6 +4,7 @@
   import { m } from '#messages';
   import { showConceptsGrid } from '../../base/concepts-grid.svelte.ts';
   import GoAndSee from './GoAndSee.svelte';
+  import SeatingLink from './SeatingLink.svelte';
   import WhatCounts from './WhatCounts.svelte';
   import { agendaStepName } from '../step-name.ts';
 
@@ -38,7 +39,9 @@
   </div>
   <div class={['side', { sticks: aside === undefined }]}>
     {#if aside}<div class="aside stack-3">{@render aside()}</div>{/if}
-    <GoAndSee {...help} bind:picked />
+    <GoAndSee {...help} bind:picked>
+      {#snippet link()}<SeatingLink {view} />{/snippet}
+    </GoAndSee>
   </div>
 </div>
 

@@ -6,7 +6,7 @@ import type { SeatView } from '#shared/wire/room-view.ts';
 import { m } from '#messages';
 import { oncePerStudent } from '#client/ui/words/identities.ts';
 import type { Cast } from '#client/ui/words/protocol-words.ts';
-import { nameWords } from '../../people/student-names.ts';
+import { shownName } from '../../people/student-names.ts';
 
 interface OptionGroup {
   readonly label: string;
@@ -56,7 +56,7 @@ export function movesFor(
         const player = holder(seat, 'player');
         const who = cast.label(seat);
         if (player === undefined) return { seat, role: 'player', label: who } as const;
-        return { seat, role: 'partner', label: m.dashboard_beside({ who, name: nameWords(player) }) } as const;
+        return { seat, role: 'partner', label: m.dashboard_beside({ who, name: shownName(player) }) } as const;
       }),
       { seat: null, role: 'watcher', label: m.dashboard_watch() } as const,
       ...(!view.marching && holder(null, 'red') === undefined
@@ -82,8 +82,8 @@ export function swapsFor(
       .filter((other) => other.student !== student && other.place?.room === room)
       .map(({ place, ...other }) => ({
         label: place
-          ? m.dashboard_swap_with({ name: nameWords(other), place: seatPlaceWords(cast, place) })
-          : nameWords(other),
+          ? m.dashboard_swap_with({ name: shownName(other), place: seatPlaceWords(cast, place) })
+          : shownName(other),
         value: { type: 'swap', students: [student, other.student] },
       })),
   }));

@@ -7,6 +7,7 @@
   import { currentKey, meetingTitle } from '../../meetings/meeting-list.ts';
   import { storedEdits } from '../../meetings/unsaved-agenda.ts';
   import WhoIsHere from '../../meetings/steps/arrive/WhoIsHere.svelte';
+  import SeatingLink from '../../meetings/rooms/SeatingLink.svelte';
   import { titleOf } from '../../meetings/steps/table.ts';
   import { nextAction, type MeetingContext } from '../../meetings/agenda/next-action.ts';
   import AgendaChoice from '../../meetings/agenda/AgendaChoice.svelte';
@@ -89,7 +90,7 @@
     {@render access()}
   </div>
   <div class="here stack-3">
-    <WhoIsHere {model} {view} />
+    <WhoIsHere {model} {view}><SeatingLink {view} /></WhoIsHere>
     {#if view.meeting > 1}
       <LastMeeting {model} {view} meeting={view.meeting - 1} section={view.sittings?.at(-1)?.section ?? null} />
     {/if}

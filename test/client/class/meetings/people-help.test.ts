@@ -7,7 +7,7 @@ import { render, cleanup, fireEvent, screen, within } from '../../support/render
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import RoomsBoard from '#client/class/meetings/rooms/RoomsBoard.svelte';
 import { setHiddenOnScreen } from '#client/class/base/hidden.svelte.ts';
-import StudentsTab from '#client/class/whole/dashboard/students/StudentsTab.svelte';
+import Seating from '#client/class/meetings/rooms/Seating.svelte';
 import { PATIENCE_MS } from '../../../support/patience.ts';
 import { headerFor } from '../../../support/play.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
@@ -362,7 +362,7 @@ test('an officer whom the lesson gives nothing to do is not listed as needing he
   expect(listedNames()).toEqual(['P1']);
 });
 
-test('the list of students says what each is doing, and can show only those who need help', async () => {
+test('the seating says what each student is doing, and can show only those who need help', async () => {
   rooms = [await dashboardRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })];
   const students = [
     student('Bo', 'ROOM01', 'P1'),
@@ -371,7 +371,7 @@ test('the list of students says what each is doing, and can show only those who 
   ];
   const { model, view } = fakeClass(rooms, { students });
   Object.assign(model, { status: { state: 'offline' } });
-  render(StudentsTab, { model, view, filter: 'all' });
+  render(Seating, { model, view, onclose: vi.fn() });
   await vi.advanceTimersByTimeAsync(62_000);
   const names = () => screen.getAllByRole('listitem').map((one) => one.querySelector('bdi')?.textContent);
   expect(names()).toEqual(['Cy', 'Bo', 'Zoe']);

@@ -120,11 +120,19 @@ test.each([
   ['now', 'teach'],
   ['rooms', 'teach'],
   ['people', 'students'],
-  ['seats', 'students'],
+  ['seats', 'teach'],
   ['lessons', 'meetings'],
   ['sessions', 'meetings'],
   ['constructor', 'teach'],
 ])('a bookmark with ?tab=%s opens the %s tab', async (old, tab) => {
   await setTabQuery(PLACE.code, { tab: old }, true);
   expect(new DashboardAddress(PLACE.code).tab).toBe(tab);
+});
+
+test('?tab=seats shows the seating until the instructor returns to the step', async () => {
+  await setTabQuery(PLACE.code, { tab: 'seats' }, true);
+  const where = new DashboardAddress(PLACE.code);
+  expect(where.showsSeating).toBe(true);
+  where.showStep();
+  await waitFor(() => expect(where.showsSeating).toBe(false));
 });

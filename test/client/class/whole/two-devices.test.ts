@@ -1,6 +1,6 @@
 /** A student who is in the meeting on two devices counts once. */
 import { expect, test } from 'vitest';
-import { countStudents, FILTERS, studentListRows } from '#client/class/whole/dashboard/students/student-list.ts';
+import { countStudents, FILTERS, seatingEntries } from '#client/class/meetings/rooms/seating-list.ts';
 import { answerRowsOf } from '#client/class/evidence/grids/answer-rows.ts';
 import { studentStatuses } from '#client/class/meetings/rooms/people.ts';
 import { waitingStudents } from '#client/class/meetings/rooms/seat-options.ts';
@@ -13,7 +13,7 @@ const LAPTOP = student('s2', 'Ann', null, { record: 'rs1' });
 
 function rowsOf(students) {
   const view = dashboardView({ students });
-  return studentListRows(view, studentStatuses(view, []), []);
+  return seatingEntries(view, studentStatuses(view, []), []);
 }
 
 test.each(['here', 'away'])('with her first device %s, she is listed, waits and is expected to vote once', (is) => {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { grouped } from '#shared/class/base/collections.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { withBase } from '#client/platform/browser/base.ts';
@@ -11,7 +11,8 @@
   import NamesSwitch from '#client/class/base/parts/NamesSwitch.svelte';
   import { watchRecords } from '#client/class/people/records.svelte.ts';
 
-  let { model, view }: DashboardProps = $props();
+  /** `children` adds links beside the heading. */
+  let { model, view, children }: DashboardProps & { children?: Snippet } = $props();
 
   const uid = $props.id();
   const { here, all } = $derived(attendanceOf(view));
@@ -45,11 +46,12 @@
 <section class="card pad-4 stack-3" aria-labelledby={uid}>
   <div class="spread wrap-0-3">
     <h2 class="heading-5" id={uid}>{here === all ? m.now_all_here({ here }) : m.now_here({ here, all })}</h2>
-    {#if model.may('co-instructor')}
-      <a class="muted" href={withBase(`/desk/${view.code}?tab=students`)}>
-        {m.now_roster()}
-      </a>
-    {/if}
+    <p class="wrap-0-3">
+      {@render children?.()}
+      {#if model.may('co-instructor')}
+        <a class="muted tap-line" href={withBase(`/desk/${view.code}?tab=students`)}>{m.now_roster()}</a>
+      {/if}
+    </p>
   </div>
   {#if people.length === 0}
     <p class="muted">{m.now_nobody()}</p>

@@ -16,7 +16,6 @@
   import { listed } from '#client/ui/words/text.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import StudentDevices from '#client/class/people/records/StudentDevices.svelte';
-  import SeatActions from '#client/class/meetings/rooms/SeatActions.svelte';
   import PickForm from '#client/ui/parts/PickForm.svelte';
   import { watchRecords } from '#client/class/people/records.svelte.ts';
   import RestartHomework from '#client/class/homework/RestartHomework.svelte';
@@ -26,18 +25,16 @@
   import { withRosterNames } from '#client/class/people/roster-names.ts';
   import StudentLink from '#client/class/people/records/StudentLink.svelte';
 
-  /** Everything about one student: their marks, their seat in this meeting, and their record with its names, link and deletion. */
+  /** Everything about one student: their marks, and their record with its names, link and deletion. */
   interface Props {
     model: ClassModel;
     record: RecordId;
-    /** Their pseudonym in this meeting. Without it, their seat is left out. */
-    who?: string | undefined;
     onclose: () => void;
     /** The record needs the instructor's attention, so it starts unfolded. */
     isReview?: boolean;
     children?: Snippet;
   }
-  let { model, record, who, onclose, isReview = false, children }: Props = $props();
+  let { model, record, onclose, isReview = false, children }: Props = $props();
 
   const uid = $props.id();
   const records = untrack(() => watchRecords(model));
@@ -55,8 +52,7 @@
   );
   const asTyped = $derived(model.view?.role === 'instructor' ? model.view : null);
   const view = $derived(asTyped && withRosterNames(asTyped));
-  const present = $derived(view?.students.find((one) => one.student === who));
-  const name = $derived(student?.name ?? present?.name ?? m.room_nameless());
+  const name = $derived(student?.name ?? m.room_nameless());
   const failure = $derived(refusal ?? records.refusal);
 
   /** Without `words`, success closes the dialog. */
@@ -100,13 +96,13 @@
   }
 </script>
 
-<Dialog title={(student ?? present) === undefined ? m.student_record() : name} {onclose} low>
+<Dialog title={student === undefined ? m.student_record() : name} {onclose} low>
   <div class="no-gap no-outline" tabindex="-1" role="status" bind:this={outcome}>
     {#if failure !== null}
       <p class="fault-text">{refusalWords(failure)}</p>
     {:else if done !== null}
       <p class="bold">{done()}</p>
-    {:else if (student ?? present) === undefined}
+    {:else if student === undefined}
       <p class="quiet">{records.all === null ? m.keep_coming() : m.student_gone()}</p>
     {/if}
   </div>
@@ -132,15 +128,6 @@
     {#if student.asksDeletion}<p class="callout">{m.student_asks_words()}</p>{/if}
   {/if}
   {@render children?.()}
-  {#if view !== null && present !== undefined && !view.otherSection}
-    <SeatActions
-      {model}
-      {view}
-      one={present}
-      typed={asTyped?.students.find((one) => one.student === who)?.name ?? ''}
-      run={attempt}
-    />
-  {/if}
   {#if student?.devices !== undefined && model.may('marker')}
     <Fold heading={m.devices_heading()} beside={String(student.devices.length)}>
       <StudentDevices

@@ -1,15 +1,20 @@
-/** The Students tab: one list that is also the seating plan, and one dialog for each student. */
+/** The seating on the Teach tab: who waits and who sits where, and a dialog for each student's seat. */
 import { paxos } from '../../support/class-protocols.ts';
 import { cleanup, fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import { movesFor, presenceWords } from '#client/class/meetings/rooms/seat-options.ts';
-import StudentsTab from '#client/class/whole/dashboard/students/StudentsTab.svelte';
+import Seating from '#client/class/meetings/rooms/Seating.svelte';
+import { setHiddenOnScreen } from '#client/class/base/hidden.svelte.ts';
 import type { RecordView } from '#shared/class/people/records/records.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { dashboardView, fakeModel, OTHER, ROOM, student, STUDENTS } from '../../support/dashboard.ts';
 
-afterEach(cleanup);
+afterEach(() => {
+  cleanup();
+  setHiddenOnScreen('names', false);
+  setHiddenOnScreen('outcomes', false);
+});
 
 const record = (id: string, name: string | null, rest: Partial<RecordView> = {}): RecordView => ({
   record: id,
@@ -22,13 +27,13 @@ const record = (id: string, name: string | null, rest: Partial<RecordView> = {})
   ...rest,
 });
 
-async function board(view: DashboardView = dashboardView(), more: readonly RecordView[] = []) {
+async function board(view: DashboardView = dashboardView(), more: readonly RecordView[] = [], expected?: number) {
   const fake = fakeModel(view);
   const own = view.students.filter((one) => !more.some((other) => other.record === one.record));
   const records = [...own.map((one) => record(one.record, one.name)), ...more];
   fake.request.mockResolvedValue({ ok: true, records, links: [] });
-  const page = render(StudentsTab, { model: fake.model, view, filter: 'all' });
-  await screen.findByRole('option', { name: `Everyone (${records.length})` });
+  const page = render(Seating, { model: fake.model, view, onclose: () => undefined });
+  await screen.findByRole('option', { name: `Everyone (${expected ?? records.length})` });
   return { ...fake, page };
 }
 const button = (name: RegExp | string) => screen.getByRole('button', { name });
@@ -207,4 +212,45 @@ test('the focus follows a student who is moved', async () => {
   await page.rerender({ view: dashboardView({ students: STUDENTS.with(4, student('s5', 'Eve', place)) }) });
   await press('Close');
   await waitFor(() => expect(document.activeElement).toBe(button(/^Eve general 1/)));
+});
+
+test('a section’s meeting lists its own absentees and its guests, but not the rest of the class', async () => {
+  const sittings = [{ meeting: 1, section: 'Mon', began: null, held: false }];
+  const view = dashboardView({ students: [student('s1', 'Ann')], rooms: [], sittings });
+  const sections = { rs1: ['Ann', 'Tue'], r2: ['Bo', 'Mon'], r3: ['Cy', 'Tue'] };
+  const records = Object.entries(sections).map(([id, [name, section]]) => record(id, name, { section }));
+  await board(view, records, 2);
+  expect(groups()).toEqual([
+    ['Waiting room (1)', 'Ann'],
+    ['Not here yet (1)', 'Bo'],
+  ]);
+});
+
+test.each([
+  ['Ann', 'rs1'],
+  ['Zoe', 'r9'],
+])('the dialog of %s links to the student’s record, whether or not they have come', async (name, id) => {
+  await board(dashboardView(), [record('r9', 'Zoe')]);
+  await press(new RegExp(`^${name}`));
+  expect(screen.getByRole('link', { name: 'Open their record' }).search).toBe(`?tab=students&student=${id}`);
+});
+
+test('while names are hidden, neither the list nor a student’s dialog has one', async () => {
+  setHiddenOnScreen('names', true);
+  await board();
+  await press(/^A student general 2/);
+  expect(screen.getByRole('option', { name: 'A student (officer 1)' })).toBeTruthy();
+  expect(document.body.textContent).not.toMatch(/Ann|Bob|Cem|Dua|Eve\b/);
+  expect(screen.queryByRole('textbox')).toBeNull();
+});
+
+test('while outcomes are hidden, a mistake doesn’t mark a student as needing help, but a raised hand does', async () => {
+  const mistake = { rule: 'O4', concept: 'picking' };
+  await board(
+    dashboardView({ students: [student('s1', 'Ann', null, { mistake }), student('s2', 'Bo', null, { hand: 1 })] }),
+  );
+  expect(screen.getByRole('option', { name: 'Needs help (2)' })).toBeTruthy();
+  setHiddenOnScreen('outcomes', true);
+  await screen.findByRole('option', { name: 'Needs help (1)' });
+  expect(button('Bo Hand up')).toBeTruthy();
 });

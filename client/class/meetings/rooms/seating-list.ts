@@ -1,3 +1,4 @@
+/** Who waits, who sits where and who is missing, in the current meeting. */
 import type { RecordId } from '#shared/class/base/people.ts';
 import type { RecordView } from '#shared/class/people/records/records.ts';
 import { seatsIn } from '#shared/class/meetings/rooms/seating.ts';
@@ -8,14 +9,14 @@ import { grouped } from '#shared/class/base/collections.ts';
 import { plainKey } from '#shared/engine/room/names.ts';
 import { m } from '#messages';
 import { oncePerStudent, withIdentifier } from '#client/ui/words/identities.ts';
-import { needsHelp, type PersonInRoom } from '#client/class/meetings/rooms/people.ts';
-import { roomWords } from '#client/class/meetings/rooms/seat-options.ts';
-import { nameWords } from '#client/class/people/student-names.ts';
-import { byName } from '#client/class/base/by-name.ts';
-import { fitsSearch } from '#client/class/people/search.ts';
+import { needsHelp, type PersonInRoom } from './people.ts';
+import { roomWords } from './seat-options.ts';
+import { nameWords } from '../../people/student-names.ts';
+import { byName } from '../../base/by-name.ts';
+import { fitsSearch } from '../../people/search.ts';
 import { isGuest } from '#shared/class/meetings/sittings.ts';
 
-export interface StudentEntry {
+export interface SeatingEntry {
   /** A student's pseudonym, or the record of someone who is absent. */
   readonly id: string;
   readonly record: RecordId;
@@ -31,7 +32,7 @@ export interface StudentEntry {
 
 interface Group {
   readonly heading: string;
-  readonly rows: readonly StudentEntry[];
+  readonly rows: readonly SeatingEntry[];
   readonly room?: { readonly code: string; readonly free: readonly Seat[] };
 }
 
@@ -39,20 +40,22 @@ export const FILTERS = {
   all: () => true,
   help: ({ present }) => present !== undefined && needsHelp(present),
   away: ({ present, isSpare }) => !isSpare && present?.is !== 'here',
-  review: ({ stored }) => stored?.asksDeletion === true || stored?.unlisted !== undefined,
-} satisfies Record<string, (row: StudentEntry) => boolean>;
-export type StudentFilter = keyof typeof FILTERS;
+} satisfies Record<string, (row: SeatingEntry) => boolean>;
+export type SeatingFilter = keyof typeof FILTERS;
 
-/** A row for each student, and one more for any other device of theirs that has a seat. `people` are in the order of `students`. */
-export function studentListRows(
-  { students }: DashboardView,
+/**
+ * A row for each student who has come or is expected, and one more for any other device of theirs that has a seat. `people` are in
+ * the order of `students`.
+ */
+export function seatingEntries(
+  { students, sittings }: DashboardView,
   people: readonly PersonInRoom[],
   records: readonly RecordView[],
-): readonly StudentEntry[] {
+): readonly SeatingEntry[] {
   const byId = new Map(records.map((one) => [one.record, one]));
   const come = new Set(students.map(({ record }) => record));
   const called = grouped(records, (one) => [plainKey(nameWords(one))]);
-  const rowOf = (id: string, { record, name }: Pick<RecordView, 'record' | 'name'>): StudentEntry => {
+  const rowOf = (id: string, { record, name }: Pick<RecordView, 'record' | 'name'>): SeatingEntry => {
     const stored = byId.get(record);
     const hasNamesake = (called.get(plainKey(stored?.name ?? ''))?.length ?? 0) > 1;
     return {
@@ -65,6 +68,8 @@ export function studentListRows(
       ),
     };
   };
+  const sitting = sittings?.at(-1) ?? { section: null };
+  const missing = records.filter(({ record, section = null }) => !come.has(record) && !isGuest(sitting, section));
   const inUse = new Set(oncePerStudent(students));
   return [
     ...students.flatMap((one, i) =>
@@ -76,27 +81,23 @@ export function studentListRows(
           }
         : [],
     ),
-    ...records.filter(({ record }) => !come.has(record)).map((one) => rowOf(one.record, one)),
+    ...missing.map((one) => rowOf(one.record, one)),
   ].sort(byName);
 }
 
-export const countStudents = (rows: readonly StudentEntry[]): number => new Set(rows.map(({ record }) => record)).size;
+export const countStudents = (rows: readonly SeatingEntry[]): number => new Set(rows.map(({ record }) => record)).size;
 
-export function matchesSearch({ name, stored }: StudentEntry, search: string): boolean {
+export function matchesSearch({ name, stored }: SeatingEntry, search: string): boolean {
   return stored === undefined ? plainKey(name).includes(plainKey(search)) : fitsSearch(stored, search);
 }
 
 /** Those who wait, then each room in the order of its seats, then those who are absent. */
-export function groupsOf(outline: Outline, view: DashboardView, rows: readonly StudentEntry[]): readonly Group[] {
-  const sitting = view.sittings?.at(-1) ?? { section: null };
-  const whyAway = (stored: StudentEntry['stored']) => (isGuest(sitting, stored?.section ?? null) ? 'other' : 'absent');
-  const at = grouped(rows, ({ present, stored }) => [
-    present === undefined ? whyAway(stored) : (present.place?.room ?? 'waiting'),
-  ]);
+export function groupsOf(outline: Outline, view: DashboardView, rows: readonly SeatingEntry[]): readonly Group[] {
+  const at = grouped(rows, ({ present }) => [present === undefined ? 'absent' : (present.place?.room ?? 'waiting')]);
   const taken = new Set(view.students.map(({ place }) => `${place?.room} ${place?.seat}`));
   const rooms = view.rooms.map((code) => {
     const seats = seatsIn(outline, view.settings.room, view.students, code);
-    const rank = ({ present }: StudentEntry): number =>
+    const rank = ({ present }: SeatingEntry): number =>
       present?.seat ? 2 * seats.indexOf(present.seat) + Number(present.place?.role === 'partner') : 2 * seats.length;
     const room = { code, free: seats.filter((seat) => !taken.has(`${code} ${seat}`)) };
     return { heading: roomWords(view, code), room, rows: (at.get(code) ?? []).toSorted((a, b) => rank(a) - rank(b)) };
@@ -104,9 +105,8 @@ export function groupsOf(outline: Outline, view: DashboardView, rows: readonly S
   // Nobody is absent while the class is still arriving.
   const hasBegun = view.agenda.elapsed !== null && view.agenda.at > 0;
   return [
-    { heading: hasSeats(outline) ? m.dashboard_waiting_room() : m.students_joined(), rows: at.get('waiting') ?? [] },
+    { heading: hasSeats(outline) ? m.dashboard_waiting_room() : m.seating_joined(), rows: at.get('waiting') ?? [] },
     ...rooms,
-    { heading: hasBegun ? m.students_absent() : m.students_expected(), rows: at.get('absent') ?? [] },
-    ...(at.has('other') ? [{ heading: m.section_others(), rows: at.get('other') ?? [] }] : []),
+    { heading: hasBegun ? m.seating_absent() : m.seating_expected(), rows: at.get('absent') ?? [] },
   ];
 }

@@ -1,21 +1,22 @@
 <script lang="ts">
-  import type { ClassPageProtocol } from '#client/class/base/class-protocols.ts';
   import { m } from '#messages';
   import Badge from '#client/ui/parts/Badge.svelte';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { formatGameTime } from '#client/ui/words/events.ts';
-  import { studentActivityWords, missedWords } from '#client/class/meetings/rooms/people-words.ts';
-  import { presenceWords, seatPlaceWords } from '#client/class/meetings/rooms/seat-options.ts';
-  import { FILTERS, type StudentEntry } from './student-list.ts';
-  import { ruleWords } from '#client/ui/words/by-id.ts';
+  import type { ClassPageProtocol } from '../../base/class-protocols.ts';
+  import { shownName } from '../../people/student-names.ts';
+  import { studentActivityWords } from './people-words.ts';
+  import { presenceWords, seatPlaceWords } from './seat-options.ts';
+  import { FILTERS, type SeatingEntry } from './seating-list.ts';
 
-  /** `since`: seconds since this view of the class arrived. */
-  let {
-    protocol,
-    row,
-    since,
-    onopen,
-  }: { protocol: ClassPageProtocol; row: StudentEntry; since: number; onopen: () => void } = $props();
+  interface Props {
+    protocol: ClassPageProtocol;
+    row: SeatingEntry;
+    /** Seconds since this view of the class arrived. */
+    since: number;
+    onopen: () => void;
+  }
+  let { protocol, row, since, onopen }: Props = $props();
 
   const { present, stored } = $derived(row);
   const trouble = $derived(present?.trouble ?? null);
@@ -28,12 +29,10 @@
       present && presenceWords(present, since),
       present && studentActivityWords(protocol, present),
       trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
-      present?.struggle && missedWords(present.struggle),
       stored?.unlisted !== undefined && m.dashboard_unlisted(),
       present &&
         stored?.devices?.some(({ trust, pseudonyms }) => trust === 'unknown' && pseudonyms.includes(present.student)) &&
         m.devices_unknown(),
-      stored?.asksDeletion && m.students_requests(),
     ].filter(Boolean),
   );
 </script>
@@ -43,16 +42,13 @@
     <span class="row-2" aria-hidden="true"><Badge seat={present.seat} /></span>
   {/if}
   <span class={['words breaks', { muted: present === undefined || isAway }]}>
-    <bdi class="bold" translate="no">{row.name}</bdi>
+    <bdi class="bold" translate="no">{shownName(row)}</bdi>
     <span class="small muted">{details.join(' · ')}</span>
-    {#each present?.broken.slice(-1) ?? [] as rule (rule)}
-      <span class="small muted">
-        {ruleWords(rule, 'done')}
-      </span>
-    {/each}
   </span>
-  {#if flagged}
-    <Icon name="bell" /><span class="hidden">{m.students_show_help()}</span>
+  {#if present !== undefined && present.hand !== null}
+    <Icon name="hand" /><span class="hidden">{m.people_need_hand()}</span>
+  {:else if flagged}
+    <Icon name="bell" /><span class="hidden">{m.seating_show_help()}</span>
   {:else if isAway}
     <Icon name="away" />
   {/if}
