@@ -16,10 +16,12 @@
     /** True if the user's room is playing a game. Null while that is unknown. */
     playing: boolean | null;
     offered: () => string;
+    /** The notices that can't wait until the debrief is over. */
+    urgent?: Snippet;
     /** Receives the offer, to show it among the other notices. */
     children: Snippet<[Snippet]>;
   }
-  let { debrief, name, playing, offered, children }: Props = $props();
+  let { debrief, name, playing, offered, urgent, children }: Props = $props();
 
   let joined = $state(false);
   let announcement = $state.raw<(() => string) | null>(null);
@@ -68,6 +70,7 @@
 
 <p class="hidden" role="status">{announcement?.() ?? ''}</p>
 {#if follows}
+  <div role="status">{@render urgent?.()}</div>
   {#key debrief.cursor?.session}
     <Later part={() => import('../replay/debrief/Followed.svelte')}>
       {#snippet children(Followed)}

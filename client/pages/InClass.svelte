@@ -89,7 +89,7 @@
   {:else if view.role === 'instructor'}
     <RoomNote heading={m.class_is_desk()} words={m.class_is_desk_words()} />
   {:else}
-    <RehearsalBadge rehearsal={view.rehearsal} />
+    {#if view.rehearsal === 'on'}<RehearsalBadge />{/if}
     {#if view.absent || (view.recess && model.debrief.cursor === null)}
       <NoticeBoard {model} />
       <OutOfClass {view} onattend={attend} onmarks={() => (showsMarks = true)} />

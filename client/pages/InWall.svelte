@@ -24,7 +24,6 @@
   import { stepTimeLeft } from '../class/meetings/step-times.ts';
   import { shortGameWords } from '../class/meetings/games/session-words.ts';
   import WallCode from '../class/meetings/projector/WallCode.svelte';
-  import RehearsalBadge from '../class/meetings/rehearsal/RehearsalBadge.svelte';
   import { rehearsalOf } from '../class/meetings/rehearsal/rehearsal.ts';
   import SittingDialog from '../class/meetings/sittings/SittingDialog.svelte';
   import WallSeats from '../class/meetings/projector/WallSeats.svelte';
@@ -140,11 +139,16 @@
       {/key}
     {/if}
     <SittingDialog {model} {view} />
-    <RehearsalBadge rehearsal={rehearsalOf(view)} />
-    {#if foot !== null}
+    {const rehearsal = $derived(rehearsalOf(view))}
+    {#if foot !== null || rehearsal !== undefined}
       <footer>
-        <b class="breaks">{foot}</b>
-        <p>{m.wall_late({ address: asTyped(inviteAddress(view.lan)) })} <strong>{formatCode(view.code)}</strong></p>
+        {#if rehearsal !== undefined}
+          <span role="note">{rehearsal === 'on' ? m.rehearsal_label() : m.rehearsal_ended()}</span>
+        {/if}
+        {#if foot !== null}
+          <b class="breaks">{foot}</b>
+          <p>{m.wall_late({ address: asTyped(inviteAddress(view.lan)) })} <strong>{formatCode(view.code)}</strong></p>
+        {/if}
       </footer>
     {/if}
   {/if}
@@ -160,7 +164,6 @@
   footer {
     display: flex;
     align-items: baseline;
-    justify-content: space-between;
     gap: 2vw;
     min-width: 0;
     padding: 1.1vh 2.2vw;
@@ -172,8 +175,17 @@
     color: var(--on-valley);
     font: 700 2.9vh / 1.3 var(--font-display);
   }
+  span {
+    flex: none;
+    padding-inline: 0.6em;
+    border-radius: var(--r-control);
+    background: var(--on-valley);
+    color: var(--valley-deep);
+    font-weight: 700;
+  }
   footer p {
     min-width: 0;
+    margin-left: auto;
     text-align: end;
   }
   strong {

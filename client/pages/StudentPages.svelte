@@ -21,6 +21,7 @@
   import type { ClassModel } from '../class/base/class-model.svelte.ts';
   import NewSeat from '../class/meetings/student/NewSeat.svelte';
   import NudgeNotice from '../class/meetings/student/NudgeNotice.svelte';
+  import { ReceivedHint } from '../class/meetings/student/received-hint.svelte.ts';
   import { newStuckReporter } from '#shared/wire/stumbles.ts';
   import WaitingRoom from '../class/whole/student/WaitingRoom.svelte';
 
@@ -66,29 +67,10 @@
     );
   });
 
-  const hintKey = untrack(() => `hint/${view.code}`);
-  /** The last hint after which this student has moved. It survives a reload. */
-  let heeded = $state(Number(tabStorage.recall(hintKey)));
-  const hint = $derived(view.hint === heeded ? null : (view.hint ?? null));
-  function heed(): void {
-    if (hint === null) return;
-    heeded = hint;
-    tabStorage.remember(hintKey, String(heeded));
-  }
-  provideSentHint({
-    get id() {
-      return hint;
-    },
-    get note() {
-      return view.hintNote ?? '';
-    },
-    get noteOnly() {
-      return view.hintNoteOnly === true;
-    },
-    heed,
-  });
+  const hint = new ReceivedHint(() => view);
+  provideSentHint(hint);
   $effect(() => {
-    if (acts) untrack(heed);
+    if (acts) untrack(hint.heed);
   });
 
   const placed = $derived.by(() => {
@@ -167,7 +149,15 @@
   });
 </script>
 
+{#snippet hintNotice()}
+  {#if hint.notice !== null}
+    <Notice icon="cap" kind="first" onclose={hint.heed}>
+      <b>{m.help_sent()}</b><br /><span class="breaks">{m.help_sent_note({ note: hint.notice })}</span>
+    </Notice>
+  {/if}
+{/snippet}
 {#snippet classNotices(offer: Snippet)}
+  {@render hintNotice()}
   <ResumedNotice credentials={classCredentials} code={view.code} name={view.name} {acts} {onswitch} />
   {#if visit !== null}<Notice icon="person" onclose={() => (closedAt = view.activity.kind)}>{visit}</Notice>{/if}
   {#if isPaused}<Notice icon="pause">{m.class_paused()}</Notice>{/if}
@@ -185,7 +175,13 @@
 {/snippet}
 
 <p class="hidden" role="status">{placed}</p>
-<DebriefPages {debrief} name={m.class_title({ code: formatCode(view.code) })} {playing} offered={m.debrief_offer_class}>
+<DebriefPages
+  {debrief}
+  name={m.class_title({ code: formatCode(view.code) })}
+  {playing}
+  offered={m.debrief_offer_class}
+  urgent={hintNotice}
+>
   {#snippet children(offer: Snippet)}
     {#snippet notices()}
       <NoticeBoard {model}>{@render classNotices(offer)}</NoticeBoard>

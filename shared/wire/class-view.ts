@@ -19,6 +19,7 @@ import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { LessonResult } from '../learning/lessons/result.ts';
 import type { StepView, AgendaView } from '../class/meetings/agenda/agenda.ts';
 import type { RuleId, Warning } from '../engine/game/verdict.ts';
+import type { GameResult } from '../class/meetings/rooms/game-result.ts';
 import type { ClassSettings, ClassGameEntry } from '../class/meetings/rooms/types.ts';
 import type { RehearsalStatus } from '../class/people/types.ts';
 import type { Colleague, Teacher } from '../class/people/team.ts';
@@ -117,6 +118,8 @@ export interface PlayedGame extends Omit<ClassGameEntry, 'activity'> {
   readonly meeting?: number;
   /** The section that held that meeting, or to which the player of an attempt belongs. */
   readonly section?: Section;
+  /** Only for a finished game of the current sitting. */
+  readonly result?: GameResult;
 }
 
 interface AssignmentHeading {

@@ -9,7 +9,7 @@ import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { openInstructorLink, setSpeed } from './support/class.ts';
+import { attend, instructorAt, openInstructorLink, setSpeed } from './support/class.ts';
 import { change, LAPTOP, look, lookAround, LOOKS } from './support/look.ts';
 import { Person } from './support/person.ts';
 
@@ -55,6 +55,10 @@ test('the help list has a raised hand and an earlier mistake until they are deal
   await expect(room).toContainText('Paused', { timeout: 120_000 });
   await expect(page.getByRole('listitem', { name: 'Room 2' })).toContainText(/Battle [2-9]/, { timeout: 120_000 });
   await expect(room).toContainText('Battle 1');
+  await page.reload();
+  await expect(
+    page.getByRole('listitem', { name: 'Room 2' }).getByRole('button', { name: /^Battle 1: / }),
+  ).toBeVisible();
   await instructor.rule({ type: 'hold-nights', on: true });
 
   const lee = await Person.arrive(browser, 'Lee', { viewport: { width: 360, height: 640 } });
@@ -100,4 +104,27 @@ test('the help list has a raised hand and an earlier mistake until they are deal
   stop();
   instructor.close();
   await lee.page.context().close();
+});
+
+test('a hand that goes up before the meeting is named, gets a hint, and stays up while its phone sleeps', async ({
+  browser,
+  page,
+}) => {
+  const instructor = await instructorAt(page);
+  const lee = await attend(browser, instructor.code, 'Lee');
+  await lee.button('Raise your hand').click();
+  const listed = page.getByRole('region', { name: 'Go and see' }).getByRole('listitem');
+  await expect(listed).toContainText(/Lee.*Hand up/s);
+  await listed.getByRole('button').click();
+  await page.getByLabel('Your hint:').fill('We begin in a minute.');
+  await page.keyboard.press('Enter');
+  await expect(lee.page.getByText('“We begin in a minute.”')).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  await lee.page.context().close();
+  await expect(listed).toContainText('Asked for you, and is offline now.');
+  await instructor.next('Start briefing').click();
+  await expect(page.getByRole('heading', { name: 'Briefing' })).toBeVisible();
+  await expect(listed).toContainText(/Lee.*Hand up/s);
+  await expect(page.getByRole('img', { name: '1 hand up' })).toBeVisible();
 });

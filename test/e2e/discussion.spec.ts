@@ -198,7 +198,7 @@ test('a student says why in a discussion of a concept, and the instructor projec
   expect(await textOf(wall)).not.toMatch(/Student \d|[45] It may/);
 
   await field.fill('Something rude');
-  await phone.getByRole('button', { name: 'Send reason' }).click();
+  await field.press('Enter');
   await expect(entry).toContainText('Changed since you picked it');
   expect(await textOf(wall)).not.toContain('Something rude');
   await look(wall, 'reasons on the projector', 'laptop-light-en');

@@ -206,6 +206,9 @@
   $effect(() => {
     if (sentId !== null) submission.dismiss();
   });
+  $effect(() => {
+    if (isSent) sentHint.markShown();
+  });
 
   // Each hint that the instructor sends goes one step further, and it follows the desk until the player moves.
   $effect(() => {

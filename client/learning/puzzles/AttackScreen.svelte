@@ -122,6 +122,9 @@
     if (sentHint.id !== null) untrack(() => (sentHint.noteOnly ? (askedAfter = moves) : askHint()));
   });
   $effect(() => {
+    if (!isWon && sentHint.id !== null) sentHint.markShown();
+  });
+  $effect(() => {
     if (askedAfter !== moves) untrack(sentHint.heed);
   });
 

@@ -37,3 +37,12 @@ export function pressedKey(event: KeyboardEvent): string {
 export function stayOpenWhileComposing(event: KeyboardEvent): void {
   if (event.key === 'Escape' && isComposing(event)) event.preventDefault();
 }
+
+/** A key handler for a field of one long line, in which Enter sends the text. The Enter that ends a composition doesn't. */
+export function onEnter(send: () => void): (event: KeyboardEvent) => void {
+  return (event) => {
+    if (pressedKey(event) !== 'Enter') return;
+    event.preventDefault();
+    if (!event.repeat) send();
+  };
+}

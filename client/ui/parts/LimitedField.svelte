@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onEnter } from '../../platform/browser/keyboard.ts';
   import { m } from '#messages';
 
   /** A text with a length limit. It says when the text is too long, because `maxlength` would silently cut a pasted one. */
@@ -9,6 +10,8 @@
     oninput: (value: string) => void;
     /** The minimum number of lines. Without it, the field is a single line. */
     rows?: number;
+    /** Given if the text is one line that only wraps, so that Enter sends it. */
+    onsend?: () => void;
     placeholder?: string;
     code?: boolean;
     numeric?: boolean;
@@ -21,6 +24,7 @@
     most = Infinity,
     oninput,
     rows,
+    onsend,
     placeholder,
     code = false,
     numeric = false,
@@ -45,7 +49,13 @@
   {#if rows === undefined}
     <input type="text" inputmode={numeric ? 'numeric' : null} {...attributes} bind:value={() => value, oninput} />
   {:else}
-    <textarea {...attributes} {rows} style:--rows={rows} bind:value={() => value, oninput}></textarea>
+    <textarea
+      {...attributes}
+      {...onsend && { enterkeyhint: 'send', onkeydown: onEnter(onsend) }}
+      {rows}
+      style:--rows={rows}
+      bind:value={() => value, oninput}
+    ></textarea>
   {/if}
   {#if error !== null}<p class="fault-text small" id="{id}-error" role="alert">{error}</p>{/if}
 </div>

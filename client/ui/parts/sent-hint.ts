@@ -8,10 +8,13 @@ export interface SentHint {
   readonly note: string;
   /** The screen adds no hint of its own, so the student gets only what the instructor saw. */
   readonly noteOnly: boolean;
+  /** Call it once the hint is on screen. Otherwise the page shows it as a notice. */
+  readonly markShown: () => void;
   /** Call it when the student moves. */
   readonly heed: () => void;
 }
 
+const NO_HINT: SentHint = { id: null, note: '', noteOnly: false, markShown: () => {}, heed: () => {} };
 const SENT_HINT = Symbol('sent hint');
 
 export function provideSentHint(hint: SentHint): void {
@@ -20,5 +23,5 @@ export function provideSentHint(hint: SentHint): void {
 
 /** Call it during component initialisation. Outside a meeting, no hint ever comes. */
 export function useSentHint(): SentHint {
-  return getContext<SentHint | undefined>(SENT_HINT) ?? { id: null, note: '', noteOnly: false, heed: () => {} };
+  return getContext<SentHint | undefined>(SENT_HINT) ?? NO_HINT;
 }

@@ -142,6 +142,9 @@ export const assignmentsPart: HomeworkPart<AssignmentsDeclaration> = {
     'assignment-dropped': (state, { assignment }) => withTerms(state, assignment, { open: false, gone: true }),
   },
   follows: {
+    /** Assigned homework stays, because students may have begun it. */
+    'meeting-removed': ({ drafts }, { meeting, withDrafts }) =>
+      drafts && withDrafts ? { drafts: drafts.filter(({ homework }) => homework.meeting !== meeting) } : {},
     /** Drafts that play the deleted lesson keep a copy of it, as assignments do. */
     'lesson-dropped'(state, { lesson }) {
       const copy = state.lessons.get(lesson);

@@ -8,6 +8,7 @@ import type { Activity } from '../base/activities.ts';
 import type { Participation, LegacyGrades, UploadHeading } from '../evidence/mark-pair.ts';
 import type { MarkKind, ColumnId } from '../base/columns.ts';
 import type { WorkEvent, ActivityCounted, BattleScored, Correction } from '../evidence/evidence.ts';
+import type { GameJudged } from '../meetings/rooms/types.ts';
 import type { TryBegun } from '../evidence/tries.ts';
 import type { Authorship } from '../people/team.ts';
 
@@ -47,7 +48,7 @@ export interface GradebookDeclaration {
     | {
         readonly type: 'mark';
         readonly session: string;
-        readonly found: readonly (WorkEvent | ActivityCounted | BattleScored | TryBegun)[];
+        readonly found: readonly (WorkEvent | ActivityCounted | BattleScored | GameJudged | TryBegun)[];
       }
     | { readonly type: 'add-upload'; readonly title: string; readonly outOf?: number }
     | { readonly type: 'set-upload'; readonly column: ColumnId; readonly changes: Partial<Omit<UploadHeading, 'id'>> }

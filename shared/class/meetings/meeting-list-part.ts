@@ -65,7 +65,7 @@ export const meetingListPart: MeetingsPart<MeetingListDeclaration> = {
       const found = findMeeting(meetingsIn(state), command.meeting);
       if (found === undefined) return done();
       if (found.number !== null || isStale(command, found.steps)) return refuse('changed-meanwhile');
-      return done({ type: 'meeting-removed', meeting: command.meeting });
+      return done({ type: 'meeting-removed', meeting: command.meeting, withDrafts: true });
     },
   },
   events: {

@@ -182,7 +182,8 @@ export interface MeetingListDeclaration {
     | (PreparedMeeting & { readonly type: 'meeting-prepared' })
     | { readonly type: 'meeting-revised'; readonly meeting: number; readonly steps: readonly MeetingStep[] }
     | { readonly type: 'meeting-moved'; readonly meeting: string; readonly before: string | null }
-    | { readonly type: 'meeting-removed'; readonly meeting: string };
+    /** `withDrafts`: its homework drafts go with it. Earlier releases left them behind. */
+    | { readonly type: 'meeting-removed'; readonly meeting: string; readonly withDrafts?: true };
 }
 
 export interface LessonsDeclaration {

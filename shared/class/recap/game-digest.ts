@@ -1,6 +1,5 @@
 /** The little that a recap's timeline needs of a finished game. It names people by pseudonym. */
 import { letterSentBy, personSeated } from '../../engine/game/events.ts';
-import { isBattle } from '../../engine/game/mode.ts';
 import { isMistakeIn } from '../../engine/game/outline.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
@@ -10,9 +9,7 @@ import { actRows } from '../marks/games/acts-spreadsheet.ts';
 import type { Student } from '../base/people.ts';
 import type { PlayedProtocol } from '../base/protocol.ts';
 import type { FinishedGame } from '../meetings/discussion/candidate-moments.ts';
-
-/** `agreed`: the armies won. `broken`: agreement broke. `failed`: it held, but the armies didn't win. */
-export type GameResult = 'agreed' | 'broken' | 'failed';
+import { gameResultOf, type GameResult } from '../meetings/rooms/game-result.ts';
 
 /** A mistake or a slow move. Its rule says which. */
 export interface RuleMark {
@@ -60,15 +57,11 @@ export function digestOfGame(
   const { diagnosisOf } = marking.teaching.discussing;
   const diagnosed = parts.map((part) => ({ part, diagnosis: diagnosisOf(part, part.verdict) }));
   const lost = firstToFail(diagnosed);
-  // A majority isn't enough to win a battle in which an army attacked at another time.
-  const isLost = isBattle(header) && lost !== undefined;
-  const result =
-    verdict.outcome === 'broken' ? 'broken' : played.stars(verdict).agreed && !isLost ? 'agreed' : 'failed';
   const made = diagnosed.flatMap((one) => wrongMovesIn(marking, one, one === lost ? causesIn(one.diagnosis) : []));
   const marks = [...oncePerEnvelope(marking, made), ...parts.flatMap(stoppedMovesIn)];
   return {
     lasted: events.at(-1)?.at ?? 0,
-    result,
+    result: gameResultOf(played, header, verdict, lost !== undefined),
     seats: seatsIn(whole),
     ...(marking.teaching.splitting && { instances: parts.flatMap(firstMoveIn) }),
     marks: marks.sort((a, b) => a.at - b.at),

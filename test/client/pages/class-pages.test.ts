@@ -379,8 +379,23 @@ describe('while a game is on', () => {
     await sit(inRoom());
     await show(seatedView(ROOM, { hint: 7, hintNote: 'What comes first?', hintNoteOnly: true }));
     expect(prompt()).toMatch(/^A hint from your instructor\s*“What comes first\?”$/);
+    expect(screen.getAllByText(/What comes first/)).toHaveLength(1);
     await press(button('Hint'));
     expect(prompt()).toMatch(/^[^“]*1, 4, 7/);
+  });
+
+  test('a hint that no desk shows is a notice, which outlasts its game until it is closed or the step ends', async () => {
+    const notice = () => screen.queryByText('“Count the promises”');
+    const hinted = (hint: number) => studentView({ hint, hintNote: 'Count the promises', hintNoteOnly: true });
+    await come(hinted(7));
+    await vi.waitFor(() => expect(notice()).not.toBeNull(), { timeout: PATIENCE_MS });
+    await show(studentView());
+    await press(within(notice().closest('p')).getByRole('button'));
+    expect(notice()).toBeNull();
+    await show(hinted(8));
+    expect(notice()).not.toBeNull();
+    await show(studentView({ activity: { kind: 'discuss', games: 'none' } }));
+    expect(notice()).toBeNull();
   });
 
   test('an instructor’s hint opens the puzzle’s own hint, and isn’t reported as a hint that the student took', async () => {
@@ -435,6 +450,19 @@ describe('during a discussion', () => {
   const [first, second] = question.options;
   const discussing = (rest: Partial<StudentDiscussion> = {}): StudentView =>
     seatedView(ROOM, { activity: { kind: 'discuss', games: 'none' }, discussion: studentDiscussion(question, rest) });
+
+  test('Enter sends a reason, unless it only ends an input method’s composition', async () => {
+    await come(discussing({ stage: 'second-vote', first: question.key, second: question.key, reason: '' }));
+    const field = await vi.waitFor(() => screen.getByRole('textbox'), { timeout: PATIENCE_MS });
+    await fireEvent.input(field, { target: { value: '可能已经选定' } });
+    await fireEvent.keyDown(field, { key: 'Enter', isComposing: true });
+    await fireEvent.keyDown(field, { key: 'Enter', keyCode: 229 });
+    await flush();
+    expect(line().asked).not.toContain('reason');
+    await fireEvent.keyDown(field, { key: 'Enter' });
+    await flush();
+    expect(line().take('reason').request).toEqual({ discussion: 1, text: '可能已经选定' });
+  });
 
   test('the question replaces the room’s screen and takes the focus, without showing its explanation', async () => {
     await come(seatedView(ROOM));

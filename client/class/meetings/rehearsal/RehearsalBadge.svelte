@@ -1,14 +1,9 @@
+<!-- Marks a rehearsal on a student's page. It sits on the edge of the screen, so that it takes no space from a game. -->
 <script lang="ts">
-  import type { RehearsalStatus } from '#shared/class/people/types.ts';
   import { m } from '#messages';
-
-  /** Sits on the edge of the screen, so that it is always in sight and takes no space from a game. */
-  let { rehearsal }: { rehearsal: RehearsalStatus | undefined } = $props();
 </script>
 
-{#if rehearsal !== undefined}
-  <p role="note">{rehearsal === 'on' ? m.rehearsal_label() : m.rehearsal_ended()}</p>
-{/if}
+<p role="note">{m.rehearsal_label()}</p>
 
 <style>
   p {
@@ -24,10 +19,5 @@
     font: 700 var(--text-1) / 1.35 var(--font-body);
     white-space: nowrap;
     pointer-events: none;
-  }
-  :global([data-projector]) p {
-    top: 0;
-    font-size: 3vh;
-    writing-mode: horizontal-tb;
   }
 </style>

@@ -31,7 +31,7 @@
   const name = $derived(hidden.names ? cast.role(seat) : (place.name ?? m.room_nameless()));
   const isAway = $derived(member !== null && !here);
   const isBot = $derived(bot || (member === null && card.summary?.phase === 'lobby'));
-  const need = $derived(person?.trouble ? helpNeedOf(person) : null);
+  const need = $derived(person && (person.trouble ?? person.hand) !== null ? helpNeedOf(person) : null);
   const hasErred = $derived(!hidden.outcomes && card.summary?.slips.some((one) => one.seat === seat) === true);
   const holding = $derived(
     isCompact || hidden.outcomes || card.summary?.phase === 'lobby' ? undefined : card.holding(seat),
@@ -153,6 +153,7 @@
   .compact.due {
     border-color: var(--ink-2) !important;
   }
+  .hand,
   .stuck,
   .idle {
     outline: 2px solid var(--focus);

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { m } from '#messages';
+  import { onEnter } from '#client/platform/browser/keyboard.ts';
   import type { Failure } from '#client/platform/net/retry-when-busy.ts';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { refusalWords } from '#client/ui/words/refusals.ts';
@@ -16,7 +17,7 @@
     name: string;
     /** What to ask them. Empty if there is nothing to ask. */
     question: string;
-    /** Undefined in a puzzle. */
+    /** Undefined unless they sit in a room, at a step that plays games. */
     card: RoomCardModel | undefined;
     onroom: ((code: string) => void) | undefined;
   }
@@ -37,9 +38,8 @@
 
   const room = $derived(card?.model.view);
   const place = $derived(one.plays ? room?.seats.find(({ seat }) => seat === one.seat) : undefined);
-  const actions = $derived.by((): readonly Action[] => {
-    if (card === undefined) return ['hint'];
-    if (room?.phase !== 'playing') return [];
+  const inGame = $derived.by((): readonly Action[] => {
+    if (card === undefined || room?.phase !== 'playing') return [];
     if (one.trouble?.kind === 'away')
       return one.trouble.seat === 'awaited' || one.trouble.seat === 'empty' ? ['bot'] : [];
     if (place === undefined) return [];
@@ -47,6 +47,9 @@
     const hasHint = card.protocol.dashboard.rooms.hasHints && room.game?.header.level !== 'exam';
     return hasHint ? ['hint', 'nudge', 'bot'] : ['nudge', 'bot'];
   });
+  /** A raised hand can always be answered, and so can anybody who is connected and has no game to get on with. */
+  const isReachable = $derived(one.hand !== null || (one.isHere && inGame.length === 0));
+  const actions = $derived(isReachable ? [...new Set<Action>(['hint', ...inGame])] : inGame);
   const note = $derived(typed ?? question);
   const [first, ...others] = $derived(actions);
 
@@ -77,8 +80,10 @@
     return (action === 'bot' ? m.board_seat_bot_for : m.board_seat_person)({ who, name });
   }
 
+  const isEmpty = (action: Action): boolean => action === 'hint' && note.trim() === '';
+
   async function act(action: Action): Promise<void> {
-    if (busy !== null || done === action) return;
+    if (busy !== null || done === action || isEmpty(action)) return;
     busy = action;
     const refusal = await send(action);
     busy = null;
@@ -89,12 +94,11 @@
 
 {#snippet button(action: Action, primary: boolean)}
   {const isDone = $derived(done === action)}
-  {const isEmpty = $derived(action === 'hint' && note.trim() === '')}
   <button
     class={['button', { primary }]}
     aria-busy={busy === action}
-    aria-disabled={isDone || isEmpty}
-    onclick={() => isEmpty || void act(action)}
+    aria-disabled={isDone || isEmpty(action)}
+    onclick={() => void act(action)}
   >
     {#if isDone}
       <Icon name="check" />{action === 'hint' ? m.people_hint_sent() : m.people_reminded()}
@@ -106,12 +110,14 @@
 
 {#if first === 'hint'}
   <label class="stack-1">
-    <b>{m.people_ask()}</b>
+    <b>{question === '' ? m.people_write() : m.people_ask()}</b>
     <textarea
       dir="auto"
       class="framed"
       rows="3"
       maxlength={HINT_NOTE_LENGTH}
+      enterkeyhint="send"
+      onkeydown={onEnter(() => void act('hint'))}
       bind:value={
         () => note,
         (words: string) => {

@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+  import type { PlayedGame } from '#shared/wire/class-view.ts';
   import { takeIdleFocus } from '#client/platform/browser/keep-focus.ts';
   import { m } from '#messages';
   import { provideCast } from '#client/ui/parts/cast.ts';
@@ -15,6 +16,7 @@
   import { providedReplays } from '../../base/replays.ts';
   import CardSeat from './CardSeat.svelte';
   import CardValley from './CardValley.svelte';
+  import EarlierGames from './EarlierGames.svelte';
   import GoalMark from './GoalMark.svelte';
   import type { RoomProgress } from './campaign-progress.ts';
   import OutcomeChip from './OutcomeChip.svelte';
@@ -29,6 +31,8 @@
     /** True if the cards fit in one row, which leaves room for their tables of rounds. */
     isTall: boolean;
     people: readonly PersonInRoom[];
+    /** The room's finished games in this sitting. */
+    finished: readonly PlayedGame[];
     /** Undefined outside a campaign. */
     progress: RoomProgress | undefined;
     /** Given if the room starts its next game by itself. */
@@ -37,7 +41,7 @@
     onopen: () => void;
     onpick: (student: string) => void;
   }
-  let { card, size, isTall, people, progress, next, isHeld, onopen, onpick }: Props = $props();
+  let { card, size, isTall, people, finished, progress, next, isHeld, onopen, onpick }: Props = $props();
 
   const uid = $props.id();
   const protocols = offeredProtocols();
@@ -64,6 +68,7 @@
   /** The red army may hold a dozen letters at once, so they are only counted. */
   const held = $derived(summary?.phase === 'playing' ? card.letters.filter(({ isHeld }) => isHeld).length : 0);
   const isOver = $derived(summary?.phase === 'over');
+  const earlier = $derived(hidden.outcomes ? [] : finished.filter(({ session }) => session !== summary?.session));
   const replay = $derived(isOver && review !== null && summary?.session ? replays(summary.session) : null);
   const line = $derived.by(() => {
     if (!summary?.outcome || view === null || isOver || hidden.outcomes) return '';
@@ -133,6 +138,9 @@
       {#if !hidden.outcomes}<OutcomeChip {card} />{/if}
     {/if}
   </header>
+  {#if earlier.length > 0}
+    <EarlierGames games={earlier} {isCompact} onreplay={(words: string | null) => (failure = words)} />
+  {/if}
   {#if progress !== undefined && !isCompact}
     <p class="night spread small">
       {nightTitle(protocolIn(protocols, progress).cast, progress.nightNumber)}<RoomStars nights={progress.nights} />
@@ -190,6 +198,7 @@
 <style>
   li {
     --card-text: var(--text-1);
+    --card-inset: var(--s-2);
     --seat-height: 3.45rem;
     --valley-height: 5.5rem;
     position: relative;
@@ -205,6 +214,7 @@
   }
   .large {
     --card-text: var(--text-2);
+    --card-inset: var(--s-3);
     --seat-height: 3.65rem;
     --valley-height: 4.4rem;
   }
@@ -222,6 +232,7 @@
     --seat-height: 2.4em;
   }
   .compact {
+    --card-inset: var(--s-1);
     --seat-height: 1.5rem;
     padding-bottom: 2px;
   }
@@ -231,15 +242,10 @@
     align-items: center;
     gap: calc(0.4 * var(--card-text));
     min-height: 2.1rem;
-    padding: 0 var(--s-2);
+    padding: 0 var(--card-inset);
     white-space: nowrap;
   }
-  .large header,
-  .large footer {
-    padding: 0 var(--s-3);
-  }
   .compact header {
-    padding: 0 var(--s-1);
     min-height: 1.5rem;
   }
   header > :global(.chip) {

@@ -49,6 +49,7 @@
   const byRoom = $derived(
     grouped(hidden.outcomes ? people.map(withoutOutcomes) : people, ({ room }) => (room === null ? [] : [room.code])),
   );
+  const finished = $derived(grouped(view.played, ({ room, result }) => (result === undefined ? [] : [room])));
   /** In battles, offline students don't count as waiting, because they are seated as soon as they connect. */
   const waiting = $derived(
     waitingStudents(view).filter(({ is }) => is === 'here' || !goesOn || progress !== undefined),
@@ -149,6 +150,7 @@
           {size}
           isTall={cards.length <= 2}
           people={byRoom.get(card.code) ?? []}
+          finished={finished.get(card.code) ?? []}
           progress={progress?.find(({ room }) => room === card.number)}
           next={goesOn && isOn ? nextGame : undefined}
           isHeld={goesOn && isHeldBack(view.agenda, card.code)}

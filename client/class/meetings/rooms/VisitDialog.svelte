@@ -54,7 +54,7 @@
   const hasScreen = $derived(!hidden.outcomes && (board ?? session) !== undefined);
   const question = $derived.by(() => {
     if (hidden.outcomes || trouble?.kind === 'away') return '';
-    if (board !== undefined) return m.people_ask_puzzle();
+    if (board !== undefined) return one.hasSolved ? '' : m.people_ask_puzzle();
     return card ? hintQuestionWords(card.protocol, one, card.summary?.tasks.find((at) => at.seat === seat)?.todo) : '';
   });
   /** A running game's moves aren't among a student's work yet. */
@@ -84,9 +84,7 @@
         <b>{hintWords(one)}</b>
       </p>
       {#each details as words (words)}<p class="small muted">{words}</p>{/each}
-      {#if card !== undefined || (board !== undefined && !one.hasSolved)}
-        {#key one.student}<HelpActions {model} {one} {name} {question} {card} {onroom} />{/key}
-      {/if}
+      {#key one.student}<HelpActions {model} {one} {name} {question} {card} {onroom} />{/key}
       {#if hasWork || awaitsVisit(one)}
         <p class="line-1">
           {#if awaitsVisit(one)}

@@ -143,7 +143,7 @@ export function statusWords(
 ): string {
   const { trouble, struggle, isHere } = one;
   if (trouble !== null) return troubleWords(protocol, trouble);
-  if (!isHere) return m.people_offline();
+  if (!isHere) return one.hand === null ? m.people_offline() : m.people_hand_offline();
   if (one.mistake !== null && helpNeedOf(one) !== 'weak') return mistakeWords(one);
   if (struggle !== null) return weakSpotWords(protocols, struggle) || missedWords(struggle);
   return (

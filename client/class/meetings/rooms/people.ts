@@ -81,7 +81,7 @@ export interface PersonInRoom {
   readonly isDealtWith: boolean;
   readonly screen?: ScreenReport;
   readonly mistake: ListedMistake | null;
-  /** They have solved the current puzzle, so they need no hint. */
+  /** They have solved the current puzzle, so there is nothing to ask them about it. */
   readonly hasSolved?: boolean;
 }
 
@@ -226,7 +226,8 @@ export type HelpNeed = 'hand' | 'stuck' | 'idle' | 'offline' | 'mistaken' | 'slo
 /** Null for a student who needs no help. */
 export function helpNeedOf(one: PersonInRoom): HelpNeed | null {
   const { trouble, isHere } = one;
-  if (one.hand !== null && isHere) return 'hand';
+  // A phone falls asleep while its owner waits, so a hand stays up without a connection.
+  if (one.hand !== null) return 'hand';
   switch (trouble?.kind) {
     case 'task':
       return trouble.hasMoved ? 'stuck' : 'idle';

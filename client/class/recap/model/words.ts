@@ -1,4 +1,4 @@
-import type { GameResult } from '#shared/class/recap/game-digest.ts';
+import type { GameResult } from '#shared/class/meetings/rooms/game-result.ts';
 import type { Share, StepResult, TaughtStep } from '#shared/class/recap/taught-steps.ts';
 import type { RuleId } from '#shared/engine/game/verdict.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';

@@ -33,7 +33,9 @@
 
   provideWorkDialog(StudentWork);
 
-  const hands = $derived(view?.students.filter(({ hand, is }) => hand !== undefined && is === 'here').length ?? 0);
+  const hands = $derived(
+    view === null || view.otherSection ? 0 : view.students.filter(({ hand }) => hand !== undefined).length,
+  );
   let isSigningOut = $state(false);
 </script>
 

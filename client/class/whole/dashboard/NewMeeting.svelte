@@ -7,6 +7,7 @@
   import { currentKey, meetingTitle } from '../../meetings/meeting-list.ts';
   import { storedEdits } from '../../meetings/unsaved-agenda.ts';
   import WhoIsHere from '../../meetings/steps/arrive/WhoIsHere.svelte';
+  import GoAndSee from '../../meetings/rooms/GoAndSee.svelte';
   import SeatingLink from '../../meetings/rooms/SeatingLink.svelte';
   import { titleOf } from '../../meetings/steps/table.ts';
   import { nextAction, type MeetingContext } from '../../meetings/agenda/next-action.ts';
@@ -20,10 +21,11 @@
   /** A meeting that hasn't begun: how to join, who has come, and the choice between playing and teaching the agenda. */
   interface Props extends MeetingContext {
     access: Snippet;
+    onroom: (code: string) => void;
     onedit: () => void;
     onread: () => void;
   }
-  let { model, view, protocol, access, onedit, onread }: Props = $props();
+  let { model, view, protocol, access, onroom, onedit, onread }: Props = $props();
 
   const uid = $props.id();
   const { steps } = $derived(view.agenda);
@@ -31,11 +33,14 @@
   const summary = $derived(view.meetings[view.meeting - 1]);
   const isPrepared = $derived(!isQuickAgenda(steps));
   const assigned = $derived(homeworkAfter(view, view.meeting - 1).filter((one) => 'assignment' in one));
+  const hasHands = $derived(view.students.some(({ hand }) => hand !== undefined));
   const next = $derived(nextAction({ model, view, protocol }));
 
   /** A prepared agenda puts the choices away. They stay during a change of protocol, because the length comes next. */
   let isChoosing = $state<boolean | null>(null);
   const showsChoices = $derived(mayEdit && (!isPrepared || (isChoosing ?? isDefaultMeeting(view))));
+  /** The student whose dialog is open. It stays open if they lower their hand. */
+  let visited = $state<string | null>(null);
   let card = $state<HTMLElement>();
 
   async function setChoosing(on: boolean): Promise<void> {
@@ -89,6 +94,9 @@
     {#if showsChoices && isPrepared}<JustPlay {model} {view} {protocol} isFirstChoice={false} />{/if}
     {@render access()}
   </div>
+  {#if hasHands || visited !== null}
+    <div class="hands"><GoAndSee {model} {view} {onroom} bind:picked={visited} /></div>
+  {/if}
   <div class="here stack-3">
     <WhoIsHere {model} {view}><SeatingLink {view} /></WhoIsHere>
     {#if view.meeting > 1}
@@ -111,12 +119,23 @@
   .here {
     grid-template-rows: 1fr auto;
   }
+  @media not all and (min-width: 62rem) {
+    .hands {
+      order: -1;
+    }
+  }
   @media (min-width: 62rem) {
     .meeting {
       grid-template: auto 1fr / minmax(0, 1fr) 22rem;
     }
     .offers {
       grid-row: span 2;
+    }
+    .meeting:has(.hands) {
+      grid-template-rows: auto auto 1fr;
+    }
+    .meeting:has(.hands) .offers {
+      grid-row: span 3;
     }
   }
 </style>

@@ -7,7 +7,6 @@
   import { goHome, goToDashboard } from '#client/platform/browser/navigation.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { loadedProtocolOf, classProtocols, dashboardProtocols } from '../../base/class-protocols.ts';
-  import RehearsalBadge from '../../meetings/rehearsal/RehearsalBadge.svelte';
   import { copyRehearsalEdits } from '../../meetings/unsaved-agenda.ts';
   import { m } from '#messages';
   import OpenClass from './OpenClass.svelte';
@@ -132,7 +131,6 @@
   });
 </script>
 
-<RehearsalBadge rehearsal={view.rehearsal ?? 'on'} />
 <aside class="line-2 screen-only" aria-label={m.rehearsal_label()}>
   <p class="stretched">
     <b>{isOn ? m.rehearsal_heading() : m.rehearsal_ended()}</b>{sentenceGap()}{isOn ? advice() : ''}

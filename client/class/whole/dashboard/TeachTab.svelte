@@ -47,7 +47,7 @@
 
 <CurrentSitting {model} {view} />
 {#if isAwaitingStudents(view)}
-  <NewMeeting {model} {view} {protocol} {access} {onedit} {onread} />
+  <NewMeeting {model} {view} {protocol} {access} {onroom} {onedit} {onread} />
 {:else if isConceptsGridShown(view)}
   <ClassConcepts {model} {view} />
 {:else if step !== undefined}

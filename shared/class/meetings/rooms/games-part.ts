@@ -1,4 +1,5 @@
 /** The list of a class's games, and their deletion. `whole/play-part.ts` adds each game, since it may belong to homework. */
+import { withEntry } from '../../base/collections.ts';
 import { done } from '../../base/decision.ts';
 import { findClassGame } from './games.ts';
 import type { MeetingsPart } from '../types.ts';
@@ -18,6 +19,7 @@ export const gamesPart: MeetingsPart<GamesDeclaration> = {
   },
   events: {
     kept: (_, { days }) => ({ keepDays: days }),
+    'game-judged': ({ results }, { session, result }) => ({ results: withEntry(results, session, result) }),
     erased(state, event) {
       const index = state.games.findIndex(({ session }) => session === event.session);
       const game = state.games[index];
@@ -32,9 +34,9 @@ export const gamesPart: MeetingsPart<GamesDeclaration> = {
     'meeting-ended'(state) {
       const gone = state.games.filter(({ session, gone }) => gone && state.gradebook.games.has(session));
       const old = new Map(gone.slice(0, -LISTED_GONE).map(({ session, room }) => [session, room]));
-      if (old.size === 0) return {};
+      if (old.size === 0) return { results: undefined };
       const games = state.games.filter(({ session }) => !old.has(session));
-      return { games, expired: new Map([...state.expired, ...old]) };
+      return { games, expired: new Map([...state.expired, ...old]), results: undefined };
     },
   },
 };

@@ -1,4 +1,5 @@
 /** The fields, commands and events of a meeting's rooms, and of the games that are played in rooms. */
+import type { GameResult } from './game-result.ts';
 import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import type { LeftoverPolicy, Student, SeatPlace } from '../../base/people.ts';
 import type { Member } from '#shared/engine/room/events.ts';
@@ -49,6 +50,8 @@ export interface GamesDeclaration {
     readonly expired: ReadonlyMap<string, string>;
     /** The instructor's choice of how many days to keep games. `gameDays` says what it means. */
     readonly keepDays: number | null;
+    /** How this sitting's finished games went, by session. */
+    readonly results?: ReadonlyMap<string, GameResult> | undefined;
   };
   commands: { readonly type: 'keep'; readonly days: number | null };
   internalCommands:
@@ -56,8 +59,15 @@ export interface GamesDeclaration {
     { readonly type: 'erase'; readonly session: string; readonly due: boolean };
   events:
     | { readonly type: 'kept'; readonly days: number | null }
+    | GameJudged
     /** The record of this game is deleted. `due`: its retention period ended, so it was not deleted by hand. */
     | { readonly type: 'erased'; readonly session: string; readonly due?: true };
+}
+
+export interface GameJudged {
+  readonly type: 'game-judged';
+  readonly session: string;
+  readonly result: GameResult;
 }
 
 export interface ClassGameEntry {

@@ -14,6 +14,7 @@ import { isGradedByTicket, timeSince } from '#shared/class/meetings/sittings.ts'
 import type { SessionRecord } from '#shared/engine/game/record.ts';
 import { isNight, modeOf } from '#shared/engine/game/mode.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
+import { gameResultOf } from '#shared/class/meetings/rooms/game-result.ts';
 import type { ClassGameEntry } from '#shared/class/meetings/rooms/types.ts';
 import { hasActed } from '#shared/learning/lessons/decisions.ts';
 import { lessonOf } from '#shared/class/homework/attempts.ts';
@@ -104,7 +105,12 @@ export class GameMarker {
     const decisions = lesson === null ? null : (lesson.decisions ?? []);
     const isTracked = this.#log.decided.tracksRules && game.battle !== undefined && modeOf(record.header) !== 'story';
     const byMember = evidenceInMeeting(protocols, record, verdict, room.aids, decisions, isTracked);
-    return { session, events, find: () => this.#inMeeting(game, scope, record, room, summary.activity, byMember) };
+    const result = gameResultOf(playedIn(protocols, record.header), record.header, verdict, summary.upset !== null);
+    const find: ReadGame['find'] = () => [
+      ...this.#inMeeting(game, scope, record, room, summary.activity, byMember),
+      ...(scope.meeting === this.#log.decided.sitting ? [{ type: 'game-judged', session, result } as const] : []),
+    ];
+    return { session, events, find };
   }
 
   async #mark({ session, find }: ReadGame): Promise<void> {

@@ -18,6 +18,9 @@ import type { MarksLog } from './types.ts';
 import type { OfType } from '#shared/class/base/part.ts';
 import type { PeopleInternalCommand } from '#shared/class/people/types.ts';
 
+/** For this long, a raised hand shows that a student is in the hall, even if their phone has fallen asleep. */
+const HAND_MS = 3_600_000;
+
 export class TermTracker {
   readonly #log: MarksLog;
   readonly #presence: ClassPresence;
@@ -69,7 +72,7 @@ export class TermTracker {
     const students = [...decided.present].flatMap(([student, { place }]) =>
       place === null && !presence.wasJustHere(student) ? [student] : [],
     );
-    if (students.length > 0) void this.record({ type: 'went-home', students });
+    this.#sendHome(students);
   }
 
   /** Marks disconnected students absent, unless they have a seat or have done the meeting's opening activity. */
@@ -79,6 +82,13 @@ export class TermTracker {
     const students = [...present].flatMap(([student, { place }]) =>
       place === null && this.#presence.whereabouts(student).is !== 'here' && !work.has(student) ? [student] : [],
     );
+    this.#sendHome(students);
+  }
+
+  #sendHome(disconnected: readonly Student[]): void {
+    const { hands } = this.#log.decided;
+    const now = this.#deps.wallTime();
+    const students = disconnected.filter((student) => now - (hands.get(student) ?? -Infinity) > HAND_MS);
     if (students.length > 0) void this.record({ type: 'went-home', students });
   }
 

@@ -212,7 +212,13 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
     ...(damaged.length > 0 && { damaged }),
     played: PLAYED(
-      [state.games, state.unscored, state.sittings, personalData.sections.length > 0 && personalData.sections],
+      [
+        state.games,
+        state.results,
+        state.unscored,
+        state.sittings,
+        personalData.sections.length > 0 && personalData.sections,
+      ],
       () => playedGames(state, personalData),
     ),
     lessons: [...state.lessons.values()].map(({ id, title }) => ({ id, title })),
@@ -293,7 +299,8 @@ export function playedGames(state: ClassState, personalData: PersonalData): Dash
         'meeting' in scope
           ? sittingOf(state, scope.meeting)
           : { ...scope, section: personalData.sectionOf(state.attempts.get(game.room)?.person ?? '') };
-      return { ...game, ...occasion, ...(section !== null && { section }) };
+      const result = state.results?.get(game.session);
+      return { ...game, ...occasion, ...(section !== null && { section }), ...(result && { result }) };
     });
 }
 

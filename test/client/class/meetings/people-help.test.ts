@@ -19,11 +19,11 @@ let rooms: readonly DashboardRoom[] = [];
 beforeEach(() => {
   vi.useFakeTimers();
   localStorage.clear();
-  setHiddenOnScreen('names', false);
-  setHiddenOnScreen('outcomes', false);
 });
 afterEach(() => {
   cleanup();
+  setHiddenOnScreen('names', false);
+  setHiddenOnScreen('outcomes', false);
   for (const { model } of rooms) model.close();
   vi.useRealTimers();
 });
@@ -62,9 +62,9 @@ const LETTER: readonly GameEvent[] = [
   { seq: 2, at: 0, type: 'delivered', letter: 'L1', copy: 1 },
 ];
 
-async function board(all: readonly DashboardRoom[], students: readonly StudentOfClass[]) {
+async function board(all: readonly DashboardRoom[], students: readonly StudentOfClass[], rest = {}) {
   rooms = all;
-  const one = fakeClass(all, { students });
+  const one = fakeClass(all, { students, ...rest });
   const header = headerFor('help', {}, { id: all[0].model.view.game.header.id, battle: true, wishes: { P1: '11:30' } });
   one.request.mockResolvedValue({ ok: true, text: `${JSON.stringify(header)}\n` });
   // The dashboard's frame provides this dialog.
@@ -434,4 +434,45 @@ test('with 400 students who all need help, the list has eight entries and begins
   const students = Array.from({ length: 400 }, (_, i) => student(`S${i}`, '', 'A1', { place: null, mistake }));
   await board([await dashboardRoom('ROOM01', { rest: BATTLE })], students.with(399, { ...students[399], hand: 1 }));
   expect([listedNames().length, listedNames()[0]]).toEqual([8, 'S399']);
+});
+
+test('a raised hand stays on the list while its phone sleeps', async () => {
+  await board([await dashboardRoom('ROOM01')], [student('Cy', '', 'P1', { place: null, hand: 1, is: 'gone' })]);
+  expect(entry('Cy').textContent).toMatch(/Hand up\s*Asked for you, and is offline now\./);
+});
+
+test.each([
+  ['without a seat', { place: null }, {}],
+  ['at a verdict', {}, { phase: 'over' }],
+  ['as a partner', { place: { room: 'ROOM01', seat: 'A2', role: 'partner' } }, {}],
+])('a raised hand can be sent a hint with Enter: %s', async (_, own, rest) => {
+  const room = await dashboardRoom('ROOM01', { people: { A2: {} }, rest });
+  const { request } = await board([room], [student('Ada', 'ROOM01', 'A2', { hand: 1, ...own })]);
+  await visit('Ada');
+  const field = screen.getByRole('textbox');
+  const hints = () => request.mock.calls.filter(([name]) => name === 'hint').map(([, { note }]) => note);
+  await fireEvent.input(field, { target: { value: ' ' } });
+  await fireEvent.keyDown(field, { key: 'Enter' });
+  await fireEvent.input(field, { target: { value: 'Count the promises' } });
+  await fireEvent.keyDown(field, { key: 'Enter' });
+  expect(hints()).toEqual(['Count the promises']);
+});
+
+test('a room’s card shows how its earlier battles went, unless outcomes are hidden', async () => {
+  const room = await dashboardRoom('ROOM01', { rest: BATTLE });
+  const game = (battle, result, rest = {}) => ({ room: 'ROOM01', session: `g${battle}`, battle, result, ...rest });
+  const current = game(4, 'agreed', { session: room.model.view.game.session });
+  const played = [
+    game(1, 'broken'),
+    game(2, 'agreed'),
+    game(3, 'failed'),
+    current,
+    game(5, 'broken', { room: 'OTHER' }),
+  ];
+  await board([room], [], { played });
+  const shown = () => screen.queryAllByRole('button', { name: /^Battle/ }).map(({ title }) => title);
+  expect(shown()).toEqual(['Battle 1: agreement broken', 'Battle 2: won', 'Battle 3: not won']);
+  setHiddenOnScreen('outcomes', true);
+  await settled();
+  expect(shown()).toEqual([]);
 });

@@ -10,7 +10,7 @@ const sorted = (words) => words.trim().split(/\s+/).sort();
 const STATE = `
   code name ownerTokenHash linkFromPassphrase addedLinks team keyCorrections ticketKeys passphrase settings locked rehearsal
   trialEnds listedOnly linksOnly sections sitting sittings confirmedSitting pastAgendas taughtAgendas topics upcoming schedule
-  agendaEdits term present absent left deleted arrivalCount rooms members round games expired nights battles scores tracksRules
+  agendaEdits term present absent left deleted arrivalCount rooms members round games expired results nights battles scores tracksRules
   turnout closedActivities lessons assignments drafts lastDraft termStart attempts attemptRooms unscored worksheets earlierWork
   quizzes warmUp namedWarmUps personCount portfolio shelves gradebook keepDays discussions tallies highlight agenda standstills
   clockGaps polls progressSheets chronicles trails hands dealtWith tries overdue pins`;

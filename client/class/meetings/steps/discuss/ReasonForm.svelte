@@ -44,8 +44,8 @@
     refusal = null;
   }
 
-  function submit(event: SubmitEvent): void {
-    event.preventDefault();
+  function submit(event?: SubmitEvent): void {
+    event?.preventDefault();
     if (text !== null && fault === null) void send(text);
   }
 
@@ -78,7 +78,7 @@
 
 {#if isOpen}
   <form class="stack-2 one-column" onsubmit={submit} {@attach bringIntoView}>
-    <LimitedField label={m.reason_label()} rows={2} value={typed} {fault} oninput={type} />
+    <LimitedField label={m.reason_label()} rows={2} value={typed} {fault} oninput={type} onsend={submit} />
     <div class="line-2">
       <button class="button">{text === '' && saved !== '' ? m.reason_withdraw() : m.reason_send()}</button>
       <p class="muted" role="status">{receipt}</p>

@@ -65,8 +65,9 @@
             </td>
           {:else if i === 0}
             <td rowspan={options.length}>
+              {const progress = $derived(`${count} / ${Math.max(count, all)}`)}
               <div class="progress stack-2">
-                <b class="heading-6" aria-hidden="true">{count} / {Math.max(count, all)}</b>
+                <b class="heading-6" style:--length={progress.length} aria-hidden="true">{progress}</b>
                 <Meter part={count} whole={Math.max(count, all)} />
                 <span class="small muted">{m.answers_votes_hidden()}</span>
               </div>
@@ -121,15 +122,18 @@
     gap: var(--s-2);
   }
   .progress {
+    container-type: inline-size;
     text-align: center;
+  }
+  /* The count shrinks to stay on one line, since a second vote halves its column. */
+  .progress b {
+    font-size: min(var(--text-6), 200cqi / var(--length));
+    white-space: nowrap;
   }
   @media (max-width: 36rem) {
     .bar {
       grid-template-columns: minmax(0, 1fr);
       gap: 0;
-    }
-    .progress b {
-      font-size: var(--text-3);
     }
   }
 </style>

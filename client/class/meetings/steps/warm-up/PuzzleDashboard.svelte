@@ -49,8 +49,10 @@
   );
   const clock = new PolledValue(() => performance.now());
   const isLate = $derived((view.agenda.elapsed ?? 0) + clock.now - model.seenAt >= BEGIN_MS);
+  /** A hand may be up on another of a student's devices. */
+  const listed = $derived([...new Set([...students, ...view.students.filter(({ hand }) => hand !== undefined)])]);
   const people = $derived(
-    studentStatuses({ students }, []).map((one): PersonInRoom => {
+    studentStatuses({ students: listed }, []).map((one): PersonInRoom => {
       const { status, why = status === 'not-begun' && isLate ? status : undefined } = attempts.get(one.student) ?? {};
       return {
         ...one,

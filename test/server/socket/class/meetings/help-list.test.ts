@@ -102,3 +102,33 @@ test('a class that only plays gets no marks, not even for its vote, and ends on 
   await live.teach({ type: 'next-meeting', from: 1 });
   expect((await live.desk.ask('gradebook', {})).gradebook.columns).toEqual([]);
 });
+
+test.each([
+  ['a minute', 60, ['s1']],
+  ['two hours', 7200, []],
+])(
+  'the first step sends away those whose phones are off, but not for a hand that went up lately: %s',
+  async (_, seconds, stay) => {
+    const live = await BattleClass.open('sleeping hand');
+    await live.teach({ type: 'next-meeting', from: 1 });
+    const [ann, bo] = await live.arrive(2, 'idle');
+    await ann.line.ask('study', { id: newToken(), command: { type: 'raise-hand', on: true } });
+    for (const one of [ann, bo]) live.disconnect(one);
+    await live.pass(seconds);
+    await live.restart();
+    await live.next();
+    expect(live.desk.view.students.map(({ student }) => student)).toEqual(stay);
+  },
+);
+
+test('the dashboard has the result of each finished battle after a restart, until the meeting ends', async () => {
+  const live = await started([6, 'correct']);
+  const results = () => live.desk.view.played.map(({ result }) => result);
+  await live.pass(1200, () => live.rooms[0].state.series === 3);
+  await live.restart();
+  await live.pass(3);
+  expect(results()).toEqual(['agreed', 'agreed', undefined]);
+  await live.teach({ type: 'next-meeting', from: 1 });
+  await live.pass(3);
+  expect(results()).toEqual([undefined, undefined, undefined]);
+});

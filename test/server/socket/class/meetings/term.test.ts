@@ -12,6 +12,8 @@ import { deadlineInAWeek } from '#client/class/base/dates.ts';
 import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
 import { isFallingBehind } from '#shared/class/marks/gradebook.ts';
 import { splitMaterial } from '#shared/class/material/pieces.ts';
+import { NO_CLASS } from '#shared/class/whole/class.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../../../support/class-state.ts';
 import { loadClass, saveClass } from '../../../../support/class-material.ts';
 import { accepted, DAY, entry, STEPS, TermClass } from '../../../../support/term-class.ts';
 
@@ -60,6 +62,26 @@ test.each([
   await term.teach(command);
   await term.restart();
   expect(rowsOf(await term.desk())).toEqual(rows);
+});
+
+test('removing a meeting removes its drafts, and leaves its assigned homework and every other draft', async () => {
+  const term = await threeWeeks();
+  await term.teach({ type: 'save-draft', homework: draft('Second', 'two') });
+  await term.teach({ type: 'save-draft', homework: draft('Loose') });
+  await term.teach({ type: 'assign', ...draft('Assigned', 'two') });
+  await term.teach({ type: 'remove-meeting', meeting: 'two' });
+  await term.restart();
+  const view = await term.desk();
+  expect(rowsOf(view)).toEqual(['one 0 A', 'three 2 C']);
+  expect(homeworkAfter(view, null).map(({ title }) => title)).toEqual(['Assigned', 'Loose']);
+});
+
+test('a meeting that an earlier release removed keeps its drafts', () => {
+  const saved = withEvent(NO_CLASS, { type: 'draft-saved', id: 1, homework: draft('B', 'two') });
+  const removed = { type: 'meeting-removed', meeting: 'two' };
+  const state = { ...saved, settings: CLASS_DEFAULTS };
+  expect(withEvent(state, removed).drafts).toHaveLength(1);
+  expect(withEvent(state, { ...removed, withDrafts: true }).drafts).toEqual([]);
 });
 
 test('a scheduled date does not start its meeting, is not sent to students, and survives renaming its section', async () => {

@@ -1,0 +1,74 @@
+<script lang="ts">
+  import type { PlayedGame } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { providedReplays } from '../../base/replays.ts';
+
+  /** How a room's earlier games in this sitting went. Pressing one opens its replay. */
+  interface Props {
+    games: readonly PlayedGame[];
+    /** A compact card has room only for the icons. */
+    isCompact: boolean;
+    /** Hears why a replay couldn't be opened, or null if it was. */
+    onreplay: (failure: string | null) => void;
+  }
+  let { games, isCompact, onreplay }: Props = $props();
+
+  const ICONS = { agreed: 'check', broken: 'warn', failed: 'close' } as const;
+
+  const replays = providedReplays();
+</script>
+
+<p class={['earlier small', { compact: isCompact }]}>
+  <span class={isCompact ? 'hidden' : 'muted'}>{m.board_earlier()}</span>
+  {#each games as { session, battle, night, result = 'failed' }, i (session)}
+    {const number = $derived(battle ?? night ?? i + 1)}
+    {const kind = $derived(battle === undefined ? (night === undefined ? 'game' : 'night') : 'battle')}
+    {const label = $derived(m.board_earlier_game({ kind, number, result }))}
+    {const look = $derived({ 'soft-good': result === 'agreed', 'soft-bad': result === 'broken' })}
+    {#if isCompact}
+      <span class={['chip', look]} role="img" aria-label={label} title={label}><Icon name={ICONS[result]} /></span>
+    {:else}
+      <button
+        class={['chip', look]}
+        aria-label={label}
+        title={label}
+        onclick={async () => onreplay((await replays(session)?.(0)) ?? null)}
+      >
+        {number}<Icon name={ICONS[result]} />{#if result === 'broken'}{m.board_earlier_broken()}{/if}
+      </button>
+    {/if}
+  {/each}
+</p>
+
+<style>
+  .earlier {
+    position: relative;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 2px var(--s-1);
+    padding: 0 var(--card-inset) var(--s-1);
+  }
+  .chip {
+    gap: 0.2rem;
+    min-height: 1.5rem;
+    padding: 0 0.5em;
+  }
+  button {
+    z-index: 2;
+    border: 0;
+    cursor: pointer;
+  }
+  button:hover {
+    box-shadow: 0 0 0 1px;
+  }
+  .compact {
+    gap: 1px;
+    padding-bottom: 2px;
+  }
+  .compact .chip {
+    min-height: 0;
+    padding: 1px;
+  }
+</style>
