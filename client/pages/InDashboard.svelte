@@ -17,7 +17,6 @@
   import RoomFull from '../class/meetings/rooms/RoomFull.svelte';
   import Seating from '../class/meetings/rooms/Seating.svelte';
   import SeatingLink from '../class/meetings/rooms/SeatingLink.svelte';
-  import StudentMarks from '../class/marks/gradebook/StudentMarks.svelte';
   import StudentsTab from '../class/whole/dashboard/students/StudentsTab.svelte';
   import MarksTab from '../class/whole/dashboard/MarksTab.svelte';
   import { m } from '#messages';
@@ -72,8 +71,6 @@
   provideClassReplays(model);
   onDestroy(() => model.closeWhenAnswered());
 
-  let filter = $state<'all' | 'review'>('all');
-
   const view = $derived(model.view?.role === 'instructor' ? withRosterNames(model.view) : null);
   provideCast(() => view?.settings.room ?? {});
   const title = $derived(view?.name ?? m.dashboard_title({ code: formatCode(credential.code) }));
@@ -110,11 +107,6 @@
     edited = summary && { ...summary, steps: view.agenda.steps };
   }
 
-  function review(): void {
-    filter = 'review';
-    address.tab = 'students';
-  }
-
   /** When the class goes to another step, the page stops presenting the previous step's game. */
   const stepId = $derived(view?.agenda.steps[view.agenda.at]?.id);
   let shownId: string | undefined;
@@ -131,10 +123,10 @@
   });
 
   const tab = $derived(address.tab);
+  // A refusal is about the tab on which it came.
   $effect(() => {
+    void tab;
     model.refusal = null;
-    // Resets the filter, which would otherwise hide students later for no visible reason.
-    if (tab !== 'students') filter = 'all';
   });
 
   const name = $derived(view?.name ?? '');
@@ -212,7 +204,7 @@
         <Notice icon="warn">{m.material_too_early({ day: fullDayWords(earliestExpiry(keptDays)) })}</Notice>
       {/if}
       <DashboardNotices {model} {view} />
-      <RecordNotices {model} {view} onreview={review} />
+      <RecordNotices {model} {view} onreview={() => address.showStudents({ filter: 'review' })} />
       <div
         class={['panel no-outline', !isPresenting && 'padded']}
         id="{uid}-panel"
@@ -262,9 +254,7 @@
             onlead={(session: string, from?: DebriefPosition) => lead(session, null, from)}
           />
         {:else if tab === 'students'}
-          <StudentsTab {model} {view} bind:filter>
-            {#snippet marks(record: string)}<StudentMarks {model} {view} {record} />{/snippet}
-          </StudentsTab>
+          <StudentsTab {model} {view} {address} />
         {:else if tab === 'marks'}
           {#if rehearsalOf(view) === undefined}<WayBackIn {model} {view} {credential} onlyIfUrgent />{/if}
           <MarksTab {model} {view} {address} />

@@ -41,9 +41,10 @@ export interface StudentWorkView {
   readonly standings: Standings;
   /** In the order of time: all of that week's, and the earlier work in which a concept was last missed, unless that is cleared. */
   readonly work: readonly { readonly scope: Scope; readonly evidence: readonly EvidenceView[] }[];
-  /** For each week so far and each concept, whether each attempt was right. */
+  /** For each week in which the student has worked and each concept, whether each attempt was right. `scope` lies in that week. */
   readonly history: readonly {
     readonly meeting: number;
+    readonly scope: Scope;
     readonly outcomes: Readonly<Record<Concept, readonly boolean[]>>;
   }[];
 }

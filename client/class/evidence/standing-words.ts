@@ -14,7 +14,9 @@ export const STANDING_WORDS: Readonly<Record<Standing, () => string>> = {
   'needs-work': m.concepts_standing_needs_work,
 };
 
-export function standingSummary({ standing, right, missed, mastered }: ConceptStanding): string {
+export function standingSummary(own: ConceptStanding | undefined): string {
+  if (own === undefined) return STANDING_WORDS['not-met']();
+  const { standing, right, missed, mastered } = own;
   if (mastered) return m.concepts_mastered();
   const asked = right + missed;
   return [capitalised(STANDING_WORDS[standing]()), ...(asked > 0 ? [m.marks_right_of({ right, asked })] : [])].join(

@@ -1,5 +1,5 @@
 import type { Gradebook, GradebookRow } from '#shared/class/marks/gradebook.ts';
-import type { Sitting } from '#shared/class/base/sections.ts';
+import { grouped } from '#shared/class/base/collections.ts';
 import { isGuest } from '#shared/class/meetings/sittings.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { isUnstarted } from '../meetings/meeting-list.ts';
@@ -30,15 +30,26 @@ export function joinedAfter(book: Gradebook, { unassigned }: GradebookRow, meeti
 export const recordsPresentAt = (view: DashboardView, meeting: number): readonly string[] =>
   meeting === view.meeting && !isUnstarted(view) ? view.students.map(({ record }) => record) : [];
 
-/** `count`: the meetings that a student attended. `all`: those, plus any others that their section has held. */
-export function studentAttendance(
-  view: DashboardView,
-  book: Gradebook,
-  row: GradebookRow,
-): { count: number; all: number } {
+export interface Attendance {
+  readonly meeting: number;
+  readonly came: boolean;
+}
+
+/** For a student: the meetings that they attended, and any others that their section has held, in order. */
+export function attendanceIn(view: DashboardView, book: Gradebook): (row: GradebookRow) => readonly Attendance[] {
   const held = sittingsSoFar(view).filter((one) => one.held);
-  const came = held.filter(({ meeting }) => attendedMeeting(book, meeting, recordsPresentAt(view, meeting))(row));
-  const own = held.filter((one) => !isGuest(one, row.section ?? null) && !joinedAfter(book, row, one.meeting));
-  const count = (some: readonly Sitting[]): number => new Set(some.map(({ meeting }) => meeting)).size;
-  return { count: count(came), all: count([...came, ...own]) };
+  const meetings = [...grouped(held, ({ meeting }) => [meeting])]
+    .sort(([a], [b]) => a - b)
+    .map(([meeting, sittings]) => ({
+      meeting,
+      sittings,
+      hasCome: attendedMeeting(book, meeting, recordsPresentAt(view, meeting)),
+    }));
+  return (row) =>
+    meetings.flatMap(({ meeting, sittings, hasCome }) => {
+      const came = hasCome(row);
+      const wasExpected =
+        sittings.some((one) => !isGuest(one, row.section ?? null)) && !joinedAfter(book, row, meeting);
+      return came || wasExpected ? { meeting, came } : [];
+    });
 }

@@ -21,7 +21,7 @@ export function shownName(student: Named): string {
 const SHUFFLE = String(Math.random());
 
 /** While names are hidden, the students are numbered in a random order, and lose their identifiers. `rows` must be the whole class. */
-export function withNamesHidden<Row extends RecordView>(rows: readonly Row[]): readonly Row[] {
+export function withNamesHidden<Row extends Pick<RecordView, 'record' | 'name'>>(rows: readonly Row[]): readonly Row[] {
   if (!hidden.names) return rows;
   const lots = rows.map((row) => ({ row, lot: new Dice(`${SHUFFLE} ${row.record}`).below(2 ** 30) }));
   return lots

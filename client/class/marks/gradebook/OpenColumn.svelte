@@ -6,13 +6,13 @@
     type GradebookColumn,
     type GradebookRow,
   } from '#shared/class/marks/gradebook.ts';
-  import type { Concept } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';
   import Fault from '#client/ui/parts/Fault.svelte';
   import TickBox from '#client/ui/parts/TickBox.svelte';
   import { columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import type { DashboardAddress } from '../../base/dashboard-address.ts';
+  import { hidden } from '../../base/hidden.svelte.ts';
   import { runningColumn } from '../../meetings/running-meeting.ts';
   import { fitsSearch } from '../../people/search.ts';
   import SectionFilter from '../../people/sections/SectionFilter.svelte';
@@ -21,11 +21,10 @@
   import MarksGrid from '../MarksGrid.svelte';
   import RunningNotice from '../RunningNotice.svelte';
   import Diagnosis from '../standings/Diagnosis.svelte';
-  import StudentWork from '../standings/StudentWork.svelte';
   import UploadDialog from '../uploads/UploadDialog.svelte';
   import UploadSettings from '../uploads/UploadSettings.svelte';
   import type { watchGradebook } from '../watch-gradebook.svelte.ts';
-  import ConceptGrid from './ConceptGrid.svelte';
+  import ColumnStudents from './ColumnStudents.svelte';
   import MarkCell from './MarkCell.svelte';
   import OpenCell, { type CellSnapshot } from './OpenCell.svelte';
 
@@ -44,7 +43,6 @@
 
   let filter = $state('');
   let pressed = $state.raw<CellSnapshot | null>(null);
-  let work = $state.raw<{ student: GradebookRow; concept: Concept } | null>(null);
   let isExporting = $state(false);
   let isUploading = $state(false);
   let isEditingUpload = $state(false);
@@ -58,7 +56,8 @@
       rows: inSection(book.rows, section).filter(({ dropped }) => !dropped),
     };
   });
-  const rows = $derived(inSection(book.rows, section).filter((row) => filter === '' || fitsSearch(row, filter)));
+  const students = $derived(inSection(book.rows, section));
+  const rows = $derived(students.filter((row) => filter === '' || fitsSearch(row, filter)));
 
   function openCell(row: GradebookRow): void {
     pressed = { book, row, column };
@@ -134,18 +133,8 @@
       {#if model.may('marker')}<p class="readable small muted">{m.upload_help()}</p>{/if}
     {:else}
       {const { scope } = $derived(columnTraits(column))}
-      <ConceptGrid
-        {model}
-        {book}
-        {column}
-        {rows}
-        {cohort}
-        oncell={openCell}
-        onconcept={(row: GradebookRow, concept: Concept) => (work = { student: row, concept })}
-        onstudent={openStudent}
-      />
-      {#if work !== null}<StudentWork {model} {view} {...work} {scope} onclose={() => (work = null)} />{/if}
-      <Diagnosis {model} {view} {scope} />
+      <ColumnStudents {model} {view} {book} {column} {rows} cohort={students} oncell={openCell} />
+      {#if !hidden.outcomes}<Diagnosis {model} {view} {scope} />{/if}
     {/if}
   {/if}
   {#if isExporting}

@@ -22,8 +22,6 @@
   <span class="muted">{m.concepts_needing_work()}</span>
   {#each concepts as concept (concept)}
     <button class="button" aria-haspopup="dialog" onclick={() => (opened = concept)}>{conceptWords(concept)}</button>
-  {:else}
-    <b>{m.concepts_nothing_needed()}</b>
   {/each}
 </p>
 {#if opened !== null}

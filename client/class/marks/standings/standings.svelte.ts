@@ -5,7 +5,8 @@ import { LiveQuery } from '../../base/fetched.svelte.ts';
 import type { DashboardProps } from '../../base/class-model.svelte.ts';
 
 interface Wanted extends DashboardProps {
-  readonly scope: Scope;
+  /** Without it, where they stand now. */
+  readonly scope?: Scope | undefined;
   readonly section?: Section | null | undefined;
 }
 
@@ -15,7 +16,7 @@ const PAUSE_MS = { least: 1000, perStudent: 15 };
 export function watchStandings(wanted: () => Wanted) {
   function ask() {
     const { model, scope, section } = wanted();
-    return model.request('standings', { scope, ...(section && { section }) });
+    return model.request('standings', { ...(scope && { scope }), ...(section && { section }) });
   }
   function changes(): string {
     const { model, view, scope, section } = wanted();

@@ -20,7 +20,6 @@
   import RosterRemarks from './RosterRemarks.svelte';
   import SheetInput from './SheetInput.svelte';
   import Choice from '#client/ui/parts/Choice.svelte';
-  import Fold from '#client/ui/parts/Fold.svelte';
   import SureButton from '#client/ui/parts/SureButton.svelte';
   import TickBox from '#client/ui/parts/TickBox.svelte';
 
@@ -53,7 +52,6 @@
   let sent = $state(false);
 
   const roster = $derived(parseRoster(text, { chosen, byName, hidden, leavesOut }));
-  const size = $derived(view.roster.length === 0 ? '' : m.people_count({ count: view.roster.length }));
   const mode: 'add' | 'replace' = $derived(replaces || view.roster.length === 0 ? 'replace' : 'add');
   /** The view is replaced far more often than these change, and reading the groups takes a while. */
   const stored = $derived(JSON.stringify({ roster: view.roster, sections: view.sections }));
@@ -160,8 +158,11 @@
   }
 </script>
 
-<Fold heading={m.dashboard_roster()} beside={size} kept>
+<div>
   {#if view.roster.length > 0}
+    <h3 class="heading-4">
+      {m.dashboard_roster()} <span class="small quiet">{m.people_count({ count: view.roster.length })}</span>
+    </h3>
     <p class="quiet small">{view.rosterOnly ? m.dashboard_roster_only_on() : m.dashboard_roster_only_off()}</p>
     <div>
       <SureButton
@@ -309,7 +310,7 @@
       </div>
     </div>
   </form>
-</Fold>
+</div>
 
 <style>
   form {

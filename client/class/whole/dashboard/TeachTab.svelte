@@ -7,7 +7,7 @@
   import CurrentSitting from '../../meetings/sittings/CurrentSitting.svelte';
   import { classProtocols, loadedProtocolOf } from '../../base/class-protocols.ts';
   import { isConceptsGridShown } from '../../base/concepts-grid.svelte.ts';
-  import ClassConcepts from '../../marks/standings/ClassConcepts.svelte';
+  import MeetingStudents from '../../marks/students/MeetingStudents.svelte';
   import Diagnosis from '../../marks/standings/Diagnosis.svelte';
   import MostMissed from '../../marks/results/MostMissed.svelte';
   import OwnResults from '../../marks/results/OwnResults.svelte';
@@ -49,7 +49,7 @@
 {#if isAwaitingStudents(view)}
   <NewMeeting {model} {view} {protocol} {access} {onroom} {onedit} {onread} />
 {:else if isConceptsGridShown(view)}
-  <ClassConcepts {model} {view} />
+  <MeetingStudents {model} {view} />
 {:else if step !== undefined}
   {const { Dashboard } = $derived(stepViewsOf(step))}
   {#if traitsOf(step).isWrapUp}{@render access()}{/if}

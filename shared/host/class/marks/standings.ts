@@ -67,10 +67,10 @@ export async function studentWorkView(
       if (evidence.length > 0) work.set(key, { scope, evidence: [...(work.get(key)?.evidence ?? []), ...evidence] });
     }
   }
-  const history = weeks.map((week) => ({
-    meeting: week.meeting,
-    outcomes: outcomesIn(stagesOf(viewed, week, record)),
-  }));
+  const history = weeks.flatMap((week) => {
+    const stages = stagesOf(viewed, week, record);
+    return stages[0] ? { meeting: week.meeting, scope: stages[0].scope, outcomes: outcomesIn(stages) } : [];
+  });
   return { week: viewed.week, standings, work: [...work.values()], history };
 }
 

@@ -172,7 +172,7 @@ describe('in a later week', () => {
     ['a need stays after one more miss', ['WW', 'W'], { standing: 'needs-work', missed: 3, missedIn: { meeting: 2 } }],
     ['a need stays after one right answer', ['WW', 'R'], { standing: 'needs-work', missedIn: { meeting: 1 } }],
     ['one miss in each of two weeks is a need', ['RR', 'W', 'W'], { standing: 'needs-work', uncleared: 2 }],
-    ['three right answers clear a need, even a week apart', ['WWW', 'R', 'R', 'R'], { standing: 'understood' }],
+    ['three right answers clear a need, even a week apart', ['WWW', 'R', 'RR'], { standing: 'understood' }],
     ['what was understood stays so without new work', ['RR', ''], { standing: 'understood', untried: true }],
     ['what was understood stays so after one miss', ['WW', 'RRR', 'W'], { standing: 'understood', uncleared: 1 }],
   ])('%s', (_, weeks, expected) => {

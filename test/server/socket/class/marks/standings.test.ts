@@ -9,14 +9,18 @@ import { readShelf } from '#shared/host/class/whole/snapshots.ts';
 
 const WRONG = Array(5).fill(false);
 const RIGHT = Array(10).fill(true);
+const STEPS = [
+  { kind: 'arrive', minutes: 1 },
+  { kind: 'ticket', minutes: 3, concepts: ['promising'] },
+  { kind: 'end', minutes: 1 },
+];
 
 /** Ann misses the whole ticket, which is on promising. Bo gets it all right, and Cy is absent. */
 async function afterTicket() {
   const term = await TermClass.open();
   onTestFinished(() => term.close());
   await term.upload(['Ann', 'Bo', 'Cy'].map((name) => entry(name)));
-  const ticket = { kind: 'ticket', minutes: 3, concepts: ['promising'] };
-  await term.teach({ type: 'set-steps', steps: [{ kind: 'arrive', minutes: 1 }, ticket, { kind: 'end', minutes: 1 }] });
+  await term.teach({ type: 'set-steps', steps: STEPS });
   const ann = await term.attend('Ann');
   const bo = await term.attend('Bo');
   await term.teach({ type: 'go', from: 0, to: 1 });
@@ -78,7 +82,8 @@ test('homework that a student did before coming counts before the meeting', asyn
   await term.homework(1, { as: bo }, RIGHT);
   term.now += DAY;
   await term.enter(bo);
-  await term.step('ticket');
+  await term.teach({ type: 'set-steps', steps: STEPS });
+  await term.teach({ type: 'go', from: 0, to: 1 });
   await term.ticket(bo, WRONG);
   expect((await promisingIn(term, { meeting: 2 }))[1]).toBe('needs-work');
 });

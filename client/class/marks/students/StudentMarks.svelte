@@ -1,41 +1,27 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import { averageOf, cellOf, isCounted, weightedTotalOf, columnTraits } from '#shared/class/marks/gradebook.ts';
+  import type { ComponentProps } from 'svelte';
   import { MARK_KINDS } from '#shared/class/base/columns.ts';
+  import { cellOf, columnTraits, isCounted, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
   import { m } from '#messages';
-  import { LiveQuery } from '../../base/fetched.svelte.ts';
   import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
   import { cellWords, columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
   import { markKindWords } from '#client/ui/words/marks.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
-  import { studentAttendance } from '../attendance.ts';
-  import NeededConcepts from '../standings/NeededConcepts.svelte';
-  import MarkFigures from './MarkFigures.svelte';
-  import { withoutEarlyZeros } from '../../meetings/running-meeting.ts';
-  import { watchGradebook } from '../watch-gradebook.svelte.ts';
-  import Fault from '#client/ui/parts/Fault.svelte';
-  import { conceptsNeedingWork } from '#shared/class/evidence/standing.ts';
+  import OpenCell, { type CellSnapshot } from '../gradebook/OpenCell.svelte';
 
   /** One student's marks for the term. All missed work can be excused at once, as for a late enrolment or an illness. */
   interface Props extends DashboardProps {
-    record: string;
-    /** If omitted, the component fetches the gradebook itself. */
-    gradebook?: ReturnType<typeof watchGradebook>;
+    book: Gradebook;
+    row: GradebookRow;
+    refresh: ComponentProps<typeof OpenCell>['refresh'];
   }
-  let { model, view, record, gradebook }: Props = $props();
+  let { model, view, book, row, refresh }: Props = $props();
 
-  const fetched = untrack(() => gradebook) ?? watchGradebook(() => ({ model, view }));
-  const book = $derived(fetched.answer && withoutEarlyZeros(fetched.answer.gradebook, view));
-  /** A merge moves the student to another row. */
-  const row = $derived(book?.rows.find((one) => [one, ...one.merged].some((part) => part.record === record)));
-
-  const work = new LiveQuery(
-    () => model.request('studentWork', { record: row?.record ?? record }),
-    () => (row ? JSON.stringify([row.record, row.marks]) : null),
-  );
+  let pressed = $state.raw<CellSnapshot | null>(null);
 
   const missed = $derived.by(() => {
-    if (!book || !row || !model.may('marker')) return [];
+    if (!model.may('marker')) return [];
     return book.columns.flatMap((column, i) => {
       const { state, adjustment } = cellOf(book, row, i, book.gradeBy);
       const isMissed = isCounted(column) && (state === 'missing' || state === 'incomplete');
@@ -48,28 +34,17 @@
   const chosen = $derived(missed.filter(({ column }) => !kept.includes(column)));
 
   async function excuse(): Promise<void> {
-    if (!row || chosen.length === 0) return;
+    if (chosen.length === 0) return;
     const cells = chosen.map((one) => ({ ...one, changes: { excused: true } as const }));
     const reply = await withRetry(() =>
       model.request('records', { command: { type: 'edit', record: row.record, cells } }),
     );
     [refusal, excused] = reply.ok ? [null, cells.length] : [reply, 0];
-    await fetched.refresh();
+    await refresh();
   }
 </script>
 
-{#if book && row && book.columns.length > 0}
-  {const { sum, weights } = $derived(weightedTotalOf(book, row, book.gradeBy))}
-  {const working = $derived(weights === 0 ? '' : [sum, weights].map((one) => Number(one.toFixed(2))).join(' ÷ '))}
-  <MarkFigures
-    figures={[
-      [m.term_average(), String(averageOf(book, row, book.gradeBy) ?? '–'), working],
-      [m.meetings_attendance(), m.book_attended(studentAttendance(view, book, row))],
-    ]}
-  />
-  {#if work.answer !== null}
-    <NeededConcepts {model} {view} student={row} concepts={conceptsNeedingWork(work.answer.standings)} />
-  {/if}
+{#if book.columns.length > 0}
   <table class="plain-table breaks">
     <thead class="small muted">
       <tr>
@@ -85,7 +60,13 @@
         )}
         <tr>
           <th scope="row">
-            {columnWords(column)}
+            <button
+              class="bare-button text-button"
+              aria-haspopup="dialog"
+              onclick={() => (pressed = { book, row, column })}
+            >
+              {columnWords(column)}
+            </button>
             <p class="small muted">{detail.join(' · ')}</p>
           </th>
           {#each MARK_KINDS as kind (kind)}
@@ -122,8 +103,12 @@
 {/if}
 <p class="no-gap bold" role="status">{excused > 0 ? m.book_excused_these({ count: excused }) : ''}</p>
 <Fault of={refusal} />
+{#if pressed !== null}<OpenCell {model} {view} {book} {pressed} {refresh} onclose={() => (pressed = null)} />{/if}
 
 <style>
+  table {
+    font-size: var(--text-2);
+  }
   td,
   thead th {
     overflow-wrap: normal;

@@ -1,0 +1,305 @@
+<script lang="ts" generics="Row extends StudentRow">
+  import { grouped } from '#shared/class/base/collections.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
+  import { plainKey } from '#shared/engine/room/names.ts';
+  import type { Concept } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { conceptTermWords, conceptWords } from '#client/ui/words/by-id.ts';
+  import { classProtocols } from '../../base/class-protocols.ts';
+  import { hidden } from '../../base/hidden.svelte.ts';
+  import { attachGridKeys } from '../../evidence/grids/grid-keys.ts';
+  import type { RowOrder } from '../../evidence/grids/row-order.ts';
+  import StandingMark from '../../evidence/StandingMark.svelte';
+  import { standingSummary } from '../../evidence/standing-words.ts';
+  import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
+  import { nameWords } from '../../people/student-names.ts';
+  import { conceptsMet, type StandingsByRecord, type StudentColumn, type StudentRow } from './student-columns.ts';
+  import StudentName from './StudentName.svelte';
+
+  type Sorting = Omit<RowOrder<Row>, 'column'> & { readonly by: string | null };
+
+  /** A row for each student, and a column for each concept of one protocol. Each other protocol is folded into one column. */
+  interface Props {
+    label: string;
+    rows: readonly Row[];
+    cohort: readonly Row[];
+    standings: StandingsByRecord;
+    concepts: readonly Concept[];
+    running: ReadonlyMap<RecordId, readonly RunningMistake[]> | undefined;
+    columns: readonly StudentColumn<Row>[];
+    sorting: Sorting;
+    picked: RecordId | undefined;
+    onsort: (sorting: Sorting) => void;
+    onpick: (row: Row, concept?: Concept) => void;
+  }
+  let { label, rows, cohort, standings, concepts, running, columns, sorting, picked, onsort, onpick }: Props = $props();
+
+  /** The rows of a class up to this size shrink to fit the screen. */
+  const ONE_SCREEN = 30;
+
+  const protocols = classProtocols();
+  let unfolded = $state<string | null>(null);
+
+  const groups = $derived(conceptsMet(protocols, standings, concepts));
+  const open = $derived(
+    groups.find(({ protocol }) => protocol.outline.id === unfolded) ??
+      groups.find((group) => group.concepts.some((concept) => concepts.includes(concept))) ??
+      groups.toSorted((a, b) => b.tried - a.tried)[0],
+  );
+  const folded = $derived(groups.filter((group) => group !== open));
+  const namesakes = $derived(grouped(cohort, ({ name }) => [plainKey(name ?? '')]));
+  const direction = $derived(sorting.isDescending ? 'descending' : 'ascending');
+
+  const needsAmong = ({ record }: Row, some: readonly Concept[]): readonly Concept[] =>
+    some.filter((concept) => standings[record]?.[concept]?.standing === 'needs-work');
+
+  function sort(by: string | null, names = sorting.names): void {
+    onsort({ by, names, isDescending: by === sorting.by && names === sorting.names && !sorting.isDescending });
+  }
+
+  function keepInView(row: HTMLElement): void {
+    row.scrollIntoView({ block: 'nearest' });
+  }
+</script>
+
+{#snippet sorter(words: string, by: string | null, names = sorting.names)}
+  {const isOn = $derived(by === sorting.by && names === sorting.names)}
+  <button class={['sorter', isOn && direction]} tabindex="-1" aria-current={isOn} onclick={() => sort(by, names)}>
+    {words}
+  </button>
+{/snippet}
+
+{#snippet needWork(some: readonly Concept[])}
+  {const count = $derived(cohort.filter((row) => needsAmong(row, some).length > 0).length)}
+  <td class={{ some: count > 0 }}>{count}</td>
+{/snippet}
+
+<div class="scrolls card" style:--rows={rows.length > ONE_SCREEN ? 24 : Math.max(1, rows.length)}>
+  <table role="grid" aria-label={label} {@attach attachGridKeys}>
+    <thead>
+      <tr>
+        <th scope="col" class="name" abbr={m.assign_person()} aria-sort={sorting.by === null ? direction : undefined}>
+          {#if !hidden.outcomes}{@render sorter(m.students_by_need(), 'need')}{/if}
+          {@render sorter(m.students_by_name(), null, 'name')}
+          {@render sorter(m.students_by_family(), null, 'family')}
+        </th>
+        {#each open?.concepts ?? [] as concept (concept)}
+          <th scope="col" class="concept" aria-sort={sorting.by === concept ? direction : undefined}>
+            {@render sorter(conceptWords(concept), concept)}
+            <span class="term">{conceptTermWords(concept)}</span>
+          </th>
+        {/each}
+        {#each folded as { protocol } (protocol.outline.id)}
+          <th scope="col" class="folded">
+            <button tabindex="-1" aria-expanded="false" onclick={() => (unfolded = protocol.outline.id)}>
+              <u>{protocol.cast.title()}</u>
+            </button>
+          </th>
+        {/each}
+        {#each columns as { id, name } (id)}
+          <th scope="col" class="other" aria-sort={sorting.by === id ? direction : undefined}>
+            {@render sorter(name, id)}
+          </th>
+        {/each}
+      </tr>
+      {#if open !== undefined}
+        <tr class="totals">
+          <th scope="row" class="name"><StandingMark standing="needs-work" /> {m.students_show_needs()}</th>
+          {#each open.concepts as concept (concept)}{@render needWork([concept])}{/each}
+          {#each folded as group (group.protocol.outline.id)}{@render needWork(group.concepts)}{/each}
+          {#each columns as { id, total = '' } (id)}<td class="other">{total}</td>{/each}
+        </tr>
+      {/if}
+    </thead>
+    <tbody>
+      {#each rows as row (row.record)}
+        {const isPicked = $derived(row.record === picked)}
+        <tr aria-selected={isPicked} {@attach isPicked && keepInView}>
+          <th scope="row" class="name">
+            <button tabindex="-1" onclick={() => onpick(row)}>
+              <StudentName {row} hasNamesake={namesakes.get(plainKey(row.name ?? ''))?.length !== 1} />
+            </button>
+          </th>
+          {#each open?.concepts ?? [] as concept (concept)}
+            {const own = $derived(standings[row.record]?.[concept])}
+            {const isSlipping = $derived(running?.get(row.record)?.some((one) => one.concept === concept) === true)}
+            {const state = $derived(isSlipping ? m.concepts_slipping() : standingSummary(own))}
+            <td>
+              <button
+                tabindex="-1"
+                title={state}
+                aria-label={m.concepts_cell({ name: nameWords(row), concept: conceptWords(concept), state })}
+                onclick={() => onpick(row, concept)}
+              >
+                <StandingMark standing={own?.standing ?? 'not-met'} />
+                {#if isSlipping}
+                  <span class="slipping"><Icon name="warn" /></span>
+                {/if}
+              </button>
+            </td>
+          {/each}
+          {#each folded as group (group.protocol.outline.id)}
+            {const needs = $derived(needsAmong(row, group.concepts))}
+            <td class="folded">
+              {#if needs.length > 0}
+                {const state = $derived(m.concepts_need_work({ count: needs.length }))}
+                <button
+                  tabindex="-1"
+                  aria-label={m.concepts_cell({ name: nameWords(row), concept: group.protocol.cast.title(), state })}
+                  onclick={() => onpick(row, needs[0])}
+                >
+                  <StandingMark standing="needs-work" />
+                  {needs.length}
+                </button>
+              {/if}
+            </td>
+          {/each}
+          {#each columns as { id, cell } (id)}{@render cell(row)}{/each}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+</div>
+
+<style>
+  .scrolls {
+    /* The headings take the rest of the height. */
+    --row: clamp(1.25rem, (var(--height) - 6.5rem) / var(--rows), 2.25rem);
+    position: relative;
+    max-height: var(--height);
+    /* Keeps the focused cell clear of the headings and the names. */
+    scroll-padding: 7rem 0 0 10rem;
+  }
+  @media (pointer: coarse) {
+    .scrolls {
+      --row: var(--touch);
+    }
+  }
+  table {
+    width: 100%;
+    border-spacing: 0;
+    font-size: min(var(--text-2), 0.68 * var(--row));
+    line-height: 1.15;
+  }
+  thead {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    font-size: var(--text-1);
+  }
+  @media (max-height: 500px) {
+    thead {
+      position: static;
+    }
+  }
+  tr {
+    background: var(--raised);
+  }
+  table :global(:where(th, td)) {
+    padding: 0;
+    font-weight: 400;
+    text-align: center;
+  }
+  table :global(:where(button)) {
+    width: 100%;
+    padding: 0 2px;
+    border: 0;
+    outline-offset: -3px;
+    background: none;
+    font: inherit;
+    text-align: inherit;
+    cursor: pointer;
+  }
+  tbody :global(:where(button)) {
+    display: block;
+    min-height: var(--row);
+  }
+  tbody :global(td) {
+    white-space: nowrap;
+  }
+  tbody tr:hover {
+    background: var(--paper);
+  }
+  tbody tr[aria-selected='true'] {
+    background: var(--sunk);
+  }
+  thead th {
+    padding-block: var(--s-2) var(--s-1);
+    vertical-align: bottom;
+    word-break: keep-all;
+  }
+  thead th:lang(zh) {
+    word-break: normal;
+  }
+  .concept {
+    width: 3.75rem;
+  }
+  .name {
+    position: sticky;
+    left: 0;
+    padding-inline: var(--s-3) var(--s-1);
+    background: inherit;
+    text-align: start;
+  }
+  tbody [aria-selected='true'] .name {
+    box-shadow: inset 3px 0 var(--action);
+    font-weight: 600;
+  }
+  .sorter {
+    display: block;
+    min-height: 1.5rem;
+    font-weight: 600;
+  }
+  .name .sorter {
+    color: var(--ink-3);
+    font-weight: 400;
+    white-space: nowrap;
+  }
+  .sorter:hover {
+    text-decoration: underline;
+  }
+  .name .sorter[aria-current='true'] {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .ascending::after {
+    content: ' ↓';
+  }
+  .descending::after {
+    content: ' ↑';
+  }
+  .term {
+    display: block;
+    color: var(--ink-3);
+    font-style: italic;
+  }
+  .totals > * {
+    padding-block: 2px;
+    border-block: 1px solid var(--edge);
+    color: var(--ink-3);
+    vertical-align: middle;
+    white-space: nowrap;
+  }
+  .totals .name {
+    color: var(--ink-2);
+  }
+  .totals .some {
+    color: var(--away);
+    font-weight: 700;
+  }
+  .folded {
+    border-inline-start: 1px solid var(--edge);
+  }
+  .slipping :global(.icon) {
+    width: 1.1em;
+    height: 1.1em;
+    color: var(--violation);
+    vertical-align: middle;
+  }
+  @media (forced-colors: active) {
+    tbody [aria-selected='true'] .name {
+      text-decoration: underline;
+    }
+  }
+</style>

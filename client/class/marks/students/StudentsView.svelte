@@ -1,0 +1,208 @@
+<script lang="ts" generics="Row extends StudentRow">
+  import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { Scope } from '#shared/class/base/activities.ts';
+  import type { RecordId } from '#shared/class/base/people.ts';
+  import type { Concept } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
+  import { recall, remember } from '#client/platform/browser/storage.ts';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import type { DashboardProps } from '../../base/class-model.svelte.ts';
+  import { hidden } from '../../base/hidden.svelte.ts';
+  import { sortGridRows, type RowOrder } from '../../evidence/grids/row-order.ts';
+  import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
+  import { nameWords } from '../../people/student-names.ts';
+  import {
+    conceptColumn,
+    needColumn,
+    type StandingsByRecord,
+    type StudentColumn,
+    type StudentRow,
+  } from './student-columns.ts';
+  import StudentConcepts from './StudentConcepts.svelte';
+  import StudentList from './StudentList.svelte';
+  import StudentTable from './StudentTable.svelte';
+
+  /** The one table of students, with a panel for the student who is picked. A phone gets a list, and the panel as a sheet. */
+  interface Props extends DashboardProps {
+    label: string;
+    rows: readonly Row[];
+    /** The students whom the headings count. A search or a filter doesn't change them. */
+    cohort: readonly Row[];
+    standings: StandingsByRecord;
+    /** The week that `standings` are of. Without it, they are as of now. */
+    scope?: Scope | undefined;
+    /** The concepts to show first, even if nobody has met them yet. */
+    concepts?: readonly Concept[];
+    /** The mistakes in games that are still on, and so don't count yet. */
+    running?: ReadonlyMap<RecordId, readonly RunningMistake[]>;
+    columns?: readonly StudentColumn<Row>[];
+    isBehind?: (row: Row) => boolean;
+    /** A phone's line about the `columns`. */
+    remarkOn?: (row: Row) => string;
+    /** Null leaves the panel closed, unless it `staysOpen` on a laptop, where it then has the first student. */
+    picked: Row | null;
+    staysOpen?: boolean;
+    onpick: (record: RecordId | null) => void;
+    /** The parts of the panel above and below the student's concepts. */
+    above?: Snippet<[Row]>;
+    below?: Snippet<[Row]>;
+  }
+  let {
+    model,
+    view,
+    label,
+    rows,
+    cohort,
+    standings: given,
+    scope,
+    concepts = [],
+    running,
+    columns = [],
+    isBehind = () => false,
+    remarkOn = () => '',
+    picked,
+    staysOpen = false,
+    onpick,
+    above,
+    below,
+  }: Props = $props();
+
+  /** Rows per page. With 400 students at once, filtering takes seconds on a slow machine. */
+  const PAGE = 100;
+
+  const uid = $props.id();
+  const phone = new MediaQuery('max-width: 36rem');
+  const laptop = new MediaQuery('min-width: 62rem');
+
+  /** `by` is a column's id, a concept, `need`, or null for the names. */
+  let sorting = $state.raw<Omit<RowOrder<Row>, 'column'> & { readonly by: string | null }>({
+    by: 'need',
+    names: recall('name-order') === 'family' ? 'family' : 'name',
+    isDescending: false,
+  });
+  let chosenPage = $state<number | null>(null);
+  let pressed = $state.raw<{ readonly record: RecordId; readonly concept: Concept } | null>(null);
+
+  const standings = $derived(hidden.outcomes ? {} : given);
+  const shownColumns = $derived(hidden.outcomes ? [] : columns);
+  const by = $derived(hidden.outcomes ? null : sorting.by);
+  const sorted = $derived.by(() => {
+    const column =
+      by === null
+        ? undefined
+        : by === 'need'
+          ? needColumn(standings, isBehind)
+          : (columns.find(({ id }) => id === by) ?? conceptColumn<Row>(by, standings));
+    return sortGridRows(rows, { ...sorting, column });
+  });
+  const student = $derived(picked ?? (staysOpen && laptop.current ? sorted[0] : undefined));
+  const starts = $derived(sorted.flatMap((_, i) => (i % PAGE === 0 ? [i] : [])));
+  const start = $derived.by(() => {
+    const pickedAt = sorted.findIndex(({ record }) => record === picked?.record);
+    return starts[chosenPage ?? Math.floor(pickedAt / PAGE)] ?? 0;
+  });
+  const page = $derived(sorted.slice(start, start + PAGE));
+
+  function sort(next: typeof sorting): void {
+    sorting = next;
+    chosenPage = 0;
+    remember('name-order', next.names);
+  }
+
+  function pick({ record }: Row, concept?: Concept): void {
+    pressed = concept === undefined ? null : { record, concept };
+    onpick(record);
+  }
+</script>
+
+{#snippet panel(one: Row)}
+  {@render above?.(one)}
+  {#if !hidden.outcomes}
+    {#key one.record}
+      <StudentConcepts
+        {model}
+        {view}
+        student={one}
+        standings={standings[one.record] ?? {}}
+        {scope}
+        running={running?.get(one.record) ?? []}
+        pressed={pressed?.record === one.record ? pressed.concept : undefined}
+      />
+    {/key}
+  {/if}
+  {@render below?.(one)}
+{/snippet}
+
+<div class={['students', { beside: student && laptop.current }]}>
+  <div class="stack-2 one-column">
+    {#if starts.length > 1}
+      <Choice
+        inline
+        legend={m.book_rows()}
+        options={starts.map((first, i) => [i, `${first + 1}–${Math.min(first + PAGE, rows.length)}`])}
+        value={starts.indexOf(start)}
+        onchange={(i: number) => (chosenPage = i)}
+      />
+    {/if}
+    {#if rows.length === 0}
+      <p class="card pad-4 muted">{m.students_none()}</p>
+    {:else if phone.current}
+      <StudentList {label} rows={page} {standings} {running} {remarkOn} onpick={pick} />
+    {:else}
+      <StudentTable
+        {label}
+        rows={page}
+        {cohort}
+        {standings}
+        concepts={hidden.outcomes ? [] : concepts}
+        {running}
+        columns={shownColumns}
+        sorting={{ ...sorting, by }}
+        picked={student?.record}
+        onsort={sort}
+        onpick={pick}
+      />
+    {/if}
+  </div>
+  {#if student && laptop.current}
+    <aside class="card pad-4 stack-3 one-column" aria-labelledby={uid}>
+      <header class="row-2">
+        <h2 class="heading-5 breaks" id={uid}><bdi>{nameWords(student)}</bdi></h2>
+        {#if !staysOpen}
+          <button class="button plain square" aria-label={m.dialog_close()} onclick={() => onpick(null)}>
+            <Icon name="close" />
+          </button>
+        {/if}
+      </header>
+      {@render panel(student)}
+    </aside>
+  {:else if student}
+    <Dialog title={nameWords(student)} onclose={() => onpick(null)} low>{@render panel(student)}</Dialog>
+  {/if}
+</div>
+
+<style>
+  .students {
+    /* The page's header and tools take the rest of the window. */
+    --height: max(20rem, 100vh - 7.75rem);
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-items: start;
+    gap: var(--s-3);
+  }
+  .beside {
+    grid-template-columns: minmax(0, 1fr) clamp(20rem, 28vw, 30rem);
+  }
+  aside {
+    position: relative;
+    align-content: start;
+    max-height: var(--height);
+    overflow-y: auto;
+  }
+  header {
+    justify-content: space-between;
+  }
+</style>

@@ -1,0 +1,312 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import { averageOf, homeworkStatusOf, isFallingBehind, type GradebookRow } from '#shared/class/marks/gradebook.ts';
+  import { allConcepts } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
+  import { formatCode } from '#client/platform/net/credentials.ts';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import type { DashboardProps } from '../../base/class-model.svelte.ts';
+  import type { DashboardAddress } from '../../base/dashboard-address.ts';
+  import { hidden } from '../../base/hidden.svelte.ts';
+  import { isMeetingRunning, withoutEarlyZeros } from '../../meetings/running-meeting.ts';
+  import { sittingsSoFar } from '../../meetings/term.ts';
+  import { watchRecords } from '../../people/records.svelte.ts';
+  import { fitsSearch } from '../../people/search.ts';
+  import SectionFilter from '../../people/sections/SectionFilter.svelte';
+  import { inSection } from '../../people/sections/sections.ts';
+  import { withNamesHidden } from '../../people/student-names.ts';
+  import { attendanceIn } from '../attendance.ts';
+  import { watchStandings } from '../standings/standings.svelte.ts';
+  import { watchGradebook } from '../watch-gradebook.svelte.ts';
+  import Addresses from './Addresses.svelte';
+  import type { StudentColumn } from './student-columns.ts';
+  import { currentHomework, needsReview, reviewFilter, weeklyFilters } from './student-filters.ts';
+  import StudentFacts from './StudentFacts.svelte';
+  import StudentMarks from './StudentMarks.svelte';
+  import StudentRecord from './StudentRecord.svelte';
+  import StudentsView from './StudentsView.svelte';
+
+  /** Where every student stands now, with their attendance, this week's homework and their average. */
+  interface Props extends DashboardProps {
+    address: DashboardAddress;
+    tools: Snippet<[isEmpty: boolean]>;
+    /** The button that fills an empty class. */
+    firstStep: Snippet;
+  }
+  let { model, view, address, tools, firstStep }: Props = $props();
+
+  /** With more meetings than this, attendance is a fraction instead of a dot for each. */
+  const MAX_DOTS = 4;
+  const STATUS_WORDS = {
+    done: m.students_done,
+    begun: m.students_begun,
+    'not-begun': m.students_not_begun,
+    excused: m.book_excused,
+  };
+
+  const protocols = offeredProtocols();
+  const gradebook = watchGradebook(() => ({ model, view }));
+  const fetched = watchStandings(() => ({ model, view }));
+  const records = untrack(() => watchRecords(model));
+
+  let section = $state<string | null>(null);
+  let search = $state('');
+  let hasDeleted = $state(false);
+
+  const stored = $derived(gradebook.answer?.gradebook ?? null);
+  /** `view` is untracked, so only a new gradebook redraws the table. One is fetched whenever a step or a mark changes. */
+  const book = $derived(stored && untrack(() => withoutEarlyZeros(stored, view)));
+  const attendance = $derived(book && untrack(() => attendanceIn(view, book)));
+  const attendanceOf = (row: GradebookRow) => attendance?.(row) ?? [];
+  const meetings = $derived(book && untrack(meetingsOver));
+  const standings = $derived(fetched.answer?.standings ?? {});
+  const everyone = $derived(withNamesHidden(book?.rows ?? []));
+  const cohort = $derived(inSection(everyone, section));
+
+  const filters = $derived(
+    [
+      ...(book && meetings && !hidden.outcomes
+        ? weeklyFilters({ protocols, book, standings, attendanceOf, meetings }, address.filter)
+        : []),
+      reviewFilter(),
+    ]
+      .map((one) => ({ ...one, rows: cohort.filter(one.passes) }))
+      .filter(({ id, rows }) => rows.length > 0 || id === address.filter),
+  );
+  const filter = $derived(filters.find(({ id }) => id === address.filter));
+  const rows = $derived((filter?.rows ?? cohort).filter((row) => search === '' || fitsSearch(row, search)));
+  /** A merge moves the student to another row. */
+  const picked = $derived(
+    everyone.find((row) => [row, ...row.merged].some(({ record }) => record === address.student)),
+  );
+
+  const homework = $derived(
+    book?.columns.find(({ kind, id }) => kind === 'homework' && id === address.filter) ??
+      (book && currentHomework(book)[0]),
+  );
+  const statusOf = (row: GradebookRow) =>
+    book && homework ? homeworkStatusOf(book, row, book.columns.indexOf(homework)) : null;
+  const average = (row: GradebookRow): number | null => book && averageOf(book, row, book.gradeBy);
+  const isBehind = (row: GradebookRow): boolean => book !== null && !row.dropped && isFallingBehind(book, row);
+  const cameTo = (row: GradebookRow): { count: number; all: number } => ({
+    count: attendanceOf(row).filter(({ came }) => came).length,
+    all: attendanceOf(row).length,
+  });
+
+  const columns = $derived.by((): readonly StudentColumn<GradebookRow>[] => {
+    const shown: StudentColumn<GradebookRow>[] = [];
+    if (everyone.some((row) => cameTo(row).all > 0))
+      shown.push({ id: 'came', name: m.students_came_heading(), value: (row) => cameTo(row).count, cell: cameCell });
+    if (homework?.kind === 'homework') {
+      const value = (row: GradebookRow) =>
+        ['not-begun', 'begun', 'done', 'excused'].indexOf(statusOf(row) ?? 'excused');
+      shown.push({ id: 'homework', name: m.term_homework({ number: homework.assignment }), value, cell: homeworkCell });
+    }
+    if (everyone.some((row) => average(row) !== null))
+      shown.push({ id: 'average', name: m.term_average(), value: average, cell: averageCell });
+    return shown;
+  });
+
+  function meetingsOver(): readonly number[] {
+    const held = sittingsSoFar(view).filter((one) => one.held);
+    const over = held.slice(0, isMeetingRunning(view) ? -1 : undefined).map(({ meeting }) => meeting);
+    return [...new Set(over)].sort((a, b) => a - b);
+  }
+
+  function remarkOn(row: GradebookRow): string {
+    const status = statusOf(row);
+    const title = homework?.kind === 'homework' && m.term_homework({ number: homework.assignment });
+    return [
+      cameTo(row).all > 0 && m.students_came(cameTo(row)),
+      title && status && m.assign_about({ what: title, title: STATUS_WORDS[status]() }),
+      average(row) !== null && `${m.term_average()} ${average(row)}`,
+    ]
+      .filter(Boolean)
+      .join(' · ');
+  }
+
+  function pick(student: string | null): void {
+    hasDeleted = false;
+    address.showStudents({ filter: address.filter, student });
+  }
+</script>
+
+{#snippet cameCell(row: GradebookRow)}
+  {const { count, all } = $derived(cameTo(row))}
+  <td class={{ wanting: count < all }}>
+    <span aria-hidden="true">
+      {#if all > MAX_DOTS}
+        {count}/{all}
+      {:else}
+        {#each attendanceOf(row) as { meeting, came } (meeting)}<i class={{ came }}></i>{/each}
+      {/if}
+    </span>
+    <span class="hidden">{m.students_came({ count, all })}</span>
+  </td>
+{/snippet}
+
+{#snippet homeworkCell(row: GradebookRow)}
+  {const status = $derived(statusOf(row))}
+  <td class={['status', { wanting: status === 'begun' || status === 'not-begun' }]}>
+    {status && STATUS_WORDS[status]()}
+  </td>
+{/snippet}
+
+{#snippet averageCell(row: GradebookRow)}
+  <td class={['bold', { wanting: isBehind(row) }]}>{average(row) ?? '–'}</td>
+{/snippet}
+
+{#snippet choice(id: string | null, label: string, count: number)}
+  <button
+    class="chip filter"
+    aria-pressed={id === (filter?.id ?? null)}
+    onclick={() => address.showStudents({ filter: id })}
+  >
+    {label} <b>{count}</b>
+  </button>
+{/snippet}
+
+<div class="stack-2 one-column">
+  <div class="tools line-1-2">
+    {#if everyone.length > 0}
+      <input
+        class="select"
+        type="search"
+        dir="auto"
+        aria-label={m.students_search()}
+        placeholder={m.book_find()}
+        bind:value={search}
+      />
+      <SectionFilter {view} bind:section />
+      <div class="filters line-1" role="group" aria-label={m.students_show()}>
+        {@render choice(null, m.seating_show_all(), cohort.length)}
+        {#each filters as { id, label, rows: { length } } (id)}{@render choice(id, label, length)}{/each}
+      </div>
+    {/if}
+    <div class="end line-2">{@render tools(everyone.length === 0)}</div>
+  </div>
+  <Fault of={gradebook.refusal ?? fetched.refusal} />
+  <p class="no-gap bold" role="status">{hasDeleted ? m.student_delete_done() : ''}</p>
+  {#if book === null || fetched.answer === null}
+    {#if (gradebook.refusal ?? fetched.refusal) === null}<p class="quiet" role="status">{m.keep_coming()}</p>{/if}
+  {:else if everyone.length === 0}
+    <div class="empty card pad-4-5 stack-3">
+      <h3 class="heading-5">{m.students_empty_heading()}</h3>
+      <p>{m.students_empty_words({ code: formatCode(view.code) })}</p>
+      <p>{@render firstStep()}</p>
+    </div>
+  {:else}
+    {const shown = $derived(book)}
+    {#if filter !== undefined && filter.id !== 'review' && rows.length > 0 && !hidden.names}
+      {#key rows}
+        <div class="tools"><Addresses {rows} /></div>
+      {/key}
+    {:else if book.columns.length === 0 && !isMeetingRunning(view)}
+      <p class="muted">
+        {m.students_no_work()}
+        <button class="bare-button text-button bold" onclick={() => address.showStep()}>{m.students_teach()}</button>
+      </p>
+    {/if}
+    <StudentsView
+      {model}
+      {view}
+      label={m.dashboard_tab_students()}
+      {rows}
+      {cohort}
+      {standings}
+      concepts={allConcepts(protocols).filter((concept) => concept === address.filter)}
+      {columns}
+      {isBehind}
+      {remarkOn}
+      picked={picked ?? null}
+      staysOpen
+      onpick={pick}
+    >
+      {#snippet above(row: GradebookRow)}<StudentFacts {view} book={shown} {row} />{/snippet}
+      {#snippet below(row: GradebookRow)}
+        {#if !hidden.outcomes}
+          {#key row.record}<StudentMarks {model} {view} book={shown} {row} refresh={gradebook.refresh} />{/key}
+        {/if}
+        {#if !hidden.names}
+          {const record = $derived(picked ? (address.student ?? row.record) : row.record)}
+          {#key record}
+            <StudentRecord
+              {model}
+              {records}
+              {record}
+              isReview={needsReview(row)}
+              ondeleted={() => (hasDeleted = true)}
+            />
+          {/key}
+        {/if}
+      {/snippet}
+    </StudentsView>
+  {/if}
+</div>
+
+<style>
+  @media (pointer: fine) {
+    .tools {
+      --touch: 2.25rem;
+    }
+  }
+  input {
+    flex: 0 1 10rem;
+    min-width: 0;
+    font-weight: 400;
+  }
+  .end {
+    margin-inline-start: auto;
+  }
+  .filter {
+    min-height: max(2rem, var(--touch) - 0.25rem);
+    border: 1px solid transparent;
+    font-weight: 400;
+    cursor: pointer;
+  }
+  .filter[aria-pressed='true'] {
+    border-color: var(--action);
+    background: var(--raised);
+    box-shadow: inset 0 0 0 1px var(--action);
+    font-weight: 600;
+  }
+  @media (max-width: 36rem) {
+    input {
+      flex: 1 1 6rem;
+    }
+    .filters {
+      flex-basis: 100%;
+      order: 1;
+    }
+    .filter {
+      white-space: normal;
+    }
+  }
+  .empty {
+    width: min(100%, 36rem);
+    margin: var(--s-5) auto;
+  }
+  td {
+    padding-inline: var(--s-1);
+  }
+  .status {
+    color: var(--ink-3);
+    font-size: min(1em, var(--text-1));
+  }
+  td.wanting {
+    color: var(--away);
+    font-weight: 700;
+  }
+  i {
+    display: inline-block;
+    width: 0.55rem;
+    height: 0.55rem;
+    margin-inline: 1px;
+    border: 1.5px solid var(--away);
+    border-radius: var(--r-round);
+  }
+  i.came {
+    border: 0.275rem solid var(--promise);
+  }
+</style>

@@ -1,0 +1,65 @@
+/** The columns of the table of students, and the order of its rows. */
+import type { Snippet } from 'svelte';
+import type { RecordId } from '#shared/class/base/people.ts';
+import { needOf, type Standing, type Standings } from '#shared/class/evidence/standing.ts';
+import type { RecordView } from '#shared/class/people/records/records.ts';
+import type { Outlined } from '#shared/engine/game/outline.ts';
+import { conceptsOf, type Concept } from '#shared/learning/questions/concepts.ts';
+import type { GridColumn } from '../../evidence/grids/row-order.ts';
+
+export type StandingsByRecord = Readonly<Partial<Record<RecordId, Standings>>>;
+
+/** During a meeting, the table has only its students' names. */
+export type StudentRow = Pick<RecordView, 'record' | 'name'> & Partial<RecordView>;
+
+/** A column beside the concepts. */
+export interface StudentColumn<Row> extends Pick<GridColumn<Row>, 'id' | 'name' | 'value'> {
+  /** It renders a `td`. */
+  readonly cell: Snippet<[Row]>;
+  /** What the whole column comes to. */
+  readonly total?: string;
+}
+
+/** Sorts the students who most need work first. Among the others, those who are `behind` in their marks come first. */
+export function needColumn<Row extends StudentRow>(
+  standings: StandingsByRecord,
+  isBehind: (row: Row) => boolean,
+): Pick<GridColumn<Row>, 'id' | 'name' | 'value'> {
+  return { id: 'need', name: '', value: (row) => -(needOf(standings[row.record]) || Number(isBehind(row)) / 2) };
+}
+
+const WORST_FIRST: readonly Standing[] = ['needs-work', 'too-little', 'understood'];
+
+export function conceptColumn<Row extends StudentRow>(
+  concept: Concept,
+  standings: StandingsByRecord,
+): Pick<GridColumn<Row>, 'id' | 'name' | 'value'> {
+  function value({ record }: Row): number | null {
+    const own = standings[record]?.[concept];
+    return own ? WORST_FIRST.indexOf(own.standing) + 1 / (own.uncleared + 2) : null;
+  }
+  return { id: concept, name: '', value };
+}
+
+export interface ProtocolConcepts<Protocol> {
+  readonly protocol: Protocol;
+  readonly concepts: readonly Concept[];
+  /** How many of its students' standings rest on the latest week's work. */
+  readonly tried: number;
+}
+
+/** The concepts that anybody has met, by protocol. `always` are listed even if nobody has. */
+export function conceptsMet<Protocol extends Outlined[number]>(
+  protocols: readonly Protocol[],
+  standings: StandingsByRecord,
+  always: readonly Concept[],
+): readonly ProtocolConcepts<Protocol>[] {
+  const everyone = Object.values(standings);
+  return protocols.flatMap((protocol) => {
+    const concepts = conceptsOf(protocol.outline).filter(
+      (concept) => always.includes(concept) || everyone.some((own) => own?.[concept]),
+    );
+    const tried = everyone.flatMap((own) => concepts.filter((concept) => own?.[concept] && !own[concept].untried));
+    return concepts.length === 0 ? [] : { protocol, concepts, tried: tried.length };
+  });
+}
