@@ -93,6 +93,7 @@
   {model}
   {view}
   label={m.assign_about({ what: m.grades_heading(), title: columnWords(column) })}
+  countLabel={m.students_needed_work({ week: standings.answer?.week ?? 0 })}
   {rows}
   {cohort}
   standings={standings.answer?.standings ?? {}}

@@ -6,7 +6,8 @@
   import { offeredProtocols } from '#client/protocol.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
   import Fold from '#client/ui/parts/Fold.svelte';
-  import { conceptWords, ruleWords } from '#client/ui/words/by-id.ts';
+  import Term from '#client/ui/parts/Term.svelte';
+  import { conceptTermWords, conceptWords, ruleWords } from '#client/ui/words/by-id.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { LiveQuery } from '../../base/fetched.svelte.ts';
   import StandingMark from '../../evidence/StandingMark.svelte';
@@ -50,18 +51,20 @@
     <h3>
       <button class="bare-button row-2" aria-expanded={concept === opened} onclick={() => (chosen = concept)}>
         <StandingMark standing={own?.standing ?? 'not-met'} />
-        <span class="heading-3-tight">{conceptWords(concept)}</span>
-        <span class="count small muted">{standingSummary(own)}</span>
+        <span>
+          <span class="heading-3-tight">{conceptWords(concept)}<Term of={conceptTermWords(concept)} /></span>
+          <span class="count small muted">{standingSummary(own)}</span>
+        </span>
       </button>
     </h3>
     {#if fault !== '' && own?.standing !== 'understood'}<p>{fault}</p>{/if}
     {#if concept === opened && fetched.answer !== null}
-      {#if own && own.uncleared > 0}<TellingMiss work={fetched.answer.work} {concept} standing={own} />{/if}
       <ConceptHistory
         history={fetched.answer.history}
         {concept}
         onweek={(of: Scope) => (week = { scope: of, concept })}
       />
+      {#if own && own.uncleared > 0}<TellingMiss work={fetched.answer.work} {concept} standing={own} />{/if}
     {/if}
   </section>
 {/snippet}
@@ -71,12 +74,12 @@
   {#each running as { rule } (rule)}
     <p class="callout">{m.concepts_running({ mistake: ruleWords(rule, 'done') })}</p>
   {/each}
-  {#each leading as concept (concept)}{@render about(concept)}{/each}
-  {#if needs.length > 0}
-    {#if scope === undefined}<OwnPractice {model} {view} record={student.record} />{/if}
-  {:else if leading.length === 0}
+  {#if needs.length > 0 && scope === undefined}<OwnPractice {model} {view} record={student.record} />{/if}
+  {#each leading as concept (concept)}
+    {@render about(concept)}
+  {:else}
     <p class="muted">{others.length === 0 ? m.concepts_no_work() : m.concepts_nothing_needed()}</p>
-  {/if}
+  {/each}
   {#if others.length > 0}
     {const count = $derived(others.filter((one) => standings[one]?.standing === 'understood').length)}
     <Fold
@@ -93,8 +96,6 @@
 
 <style>
   h3 button {
-    flex-wrap: wrap;
-    gap: 0 var(--s-2);
     width: 100%;
     min-height: 1.75rem;
     padding: 0;
@@ -109,7 +110,7 @@
     text-decoration: underline;
   }
   .count {
-    margin-inline-start: auto;
+    display: block;
     font-weight: 400;
   }
 </style>

@@ -1,19 +1,17 @@
 <script lang="ts">
   import { averageOf, weightedTotalOf, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
   import { identifiersOf } from '#shared/class/people/roster/roster.ts';
-  import type { DashboardView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import { hidden } from '../../base/hidden.svelte.ts';
-  import { attendanceIn } from '../attendance.ts';
+  import type { Attendance } from '../attendance.ts';
   import { mailLinkTo } from './mail-link.ts';
 
   /** The lines under a student's name: who they are, how often they came, and their average with its arithmetic. */
-  let { view, book, row }: { view: DashboardView; book: Gradebook; row: GradebookRow } = $props();
+  let { book, row, meetings }: { book: Gradebook; row: GradebookRow; meetings: readonly Attendance[] } = $props();
 
   const link = $derived(row.email && mailLinkTo([row.email]));
   const identifiers = $derived([row.section, ...identifiersOf({ ...row, email: null })].filter(Boolean));
   const figures = $derived.by(() => {
-    const meetings = attendanceIn(view, book)(row);
     const { sum, weights } = weightedTotalOf(book, row, book.gradeBy);
     const average = averageOf(book, row, book.gradeBy);
     const working = [sum, weights].map((one) => Number(one.toFixed(2))).join(' ÷ ');
@@ -34,6 +32,9 @@
 </div>
 
 <style>
+  a {
+    color: inherit;
+  }
   div {
     margin-top: calc(-1 * var(--s-2));
   }

@@ -6,12 +6,13 @@
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { conceptTermWords, conceptWords } from '#client/ui/words/by-id.ts';
+  import { listed } from '#client/ui/words/text.ts';
   import { classProtocols } from '../../base/class-protocols.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
   import { attachGridKeys } from '../../evidence/grids/grid-keys.ts';
   import type { RowOrder } from '../../evidence/grids/row-order.ts';
   import StandingMark from '../../evidence/StandingMark.svelte';
-  import { standingSummary } from '../../evidence/standing-words.ts';
+  import { STANDING_WORDS, standingSummary } from '../../evidence/standing-words.ts';
   import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
   import { nameWords } from '../../people/student-names.ts';
   import { conceptsMet, type StandingsByRecord, type StudentColumn, type StudentRow } from './student-columns.ts';
@@ -22,6 +23,7 @@
   /** A row for each student, and a column for each concept of one protocol. Each other protocol is folded into one column. */
   interface Props {
     label: string;
+    countLabel: string;
     rows: readonly Row[];
     cohort: readonly Row[];
     standings: StandingsByRecord;
@@ -33,7 +35,20 @@
     onsort: (sorting: Sorting) => void;
     onpick: (row: Row, concept?: Concept) => void;
   }
-  let { label, rows, cohort, standings, concepts, running, columns, sorting, picked, onsort, onpick }: Props = $props();
+  let {
+    label,
+    countLabel,
+    rows,
+    cohort,
+    standings,
+    concepts,
+    running,
+    columns,
+    sorting,
+    picked,
+    onsort,
+    onpick,
+  }: Props = $props();
 
   /** The rows of a class up to this size shrink to fit the screen. */
   const ONE_SCREEN = 30;
@@ -85,9 +100,13 @@
           {@render sorter(m.students_by_family(), null, 'family')}
         </th>
         {#each open?.concepts ?? [] as concept (concept)}
-          <th scope="col" class="concept" aria-sort={sorting.by === concept ? direction : undefined}>
+          <th
+            scope="col"
+            class="concept"
+            title={conceptTermWords(concept)}
+            aria-sort={sorting.by === concept ? direction : undefined}
+          >
             {@render sorter(conceptWords(concept), concept)}
-            <span class="term">{conceptTermWords(concept)}</span>
           </th>
         {/each}
         {#each folded as { protocol } (protocol.outline.id)}
@@ -105,10 +124,10 @@
       </tr>
       {#if open !== undefined}
         <tr class="totals">
-          <th scope="row" class="name"><StandingMark standing="needs-work" /> {m.students_show_needs()}</th>
+          <th scope="row" class="name"><StandingMark standing="needs-work" /> {countLabel}</th>
           {#each open.concepts as concept (concept)}{@render needWork([concept])}{/each}
           {#each folded as group (group.protocol.outline.id)}{@render needWork(group.concepts)}{/each}
-          {#each columns as { id, total = '' } (id)}<td class="other">{total}</td>{/each}
+          {#each columns as { id } (id)}<td></td>{/each}
         </tr>
       {/if}
     </thead>
@@ -143,10 +162,15 @@
             {const needs = $derived(needsAmong(row, group.concepts))}
             <td class="folded">
               {#if needs.length > 0}
-                {const state = $derived(m.concepts_need_work({ count: needs.length }))}
+                {const state = $derived(listed(needs.map(conceptWords)))}
                 <button
                   tabindex="-1"
-                  aria-label={m.concepts_cell({ name: nameWords(row), concept: group.protocol.cast.title(), state })}
+                  title={state}
+                  aria-label={m.concepts_cell({
+                    name: nameWords(row),
+                    concept: state,
+                    state: STANDING_WORDS['needs-work'](),
+                  })}
                   onclick={() => onpick(row, needs[0])}
                 >
                   <StandingMark standing="needs-work" />
@@ -165,9 +189,8 @@
 <style>
   .scrolls {
     /* The headings take the rest of the height. */
-    --row: clamp(1.25rem, (var(--height) - 6.5rem) / var(--rows), 2.25rem);
+    --row: clamp(1.2rem, (var(--height) - 6.75rem) / var(--rows), 2.25rem);
     position: relative;
-    max-height: var(--height);
     /* Keeps the focused cell clear of the headings and the names. */
     scroll-padding: 7rem 0 0 10rem;
   }
@@ -233,7 +256,21 @@
     word-break: normal;
   }
   .concept {
-    width: 3.75rem;
+    width: 7.25%;
+    min-width: 3.25rem;
+    border-inline-start: 1px solid var(--sunk);
+  }
+  .concept .sorter {
+    font-weight: 400;
+  }
+  thead .other {
+    padding-inline: var(--s-1);
+  }
+  thead .concept + .other {
+    border-inline-start: 1px solid var(--sunk);
+  }
+  tr > :global(:last-child) {
+    padding-inline-end: var(--s-2);
   }
   .name {
     position: sticky;
@@ -268,11 +305,6 @@
   }
   .descending::after {
     content: ' ↑';
-  }
-  .term {
-    display: block;
-    color: var(--ink-3);
-    font-style: italic;
   }
   .totals > * {
     padding-block: 2px;

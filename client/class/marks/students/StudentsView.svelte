@@ -28,6 +28,8 @@
   /** The one table of students, with a panel for the student who is picked. A phone gets a list, and the panel as a sheet. */
   interface Props extends DashboardProps {
     label: string;
+    /** The heading of the row that counts who needs work. */
+    countLabel?: string;
     rows: readonly Row[];
     /** The students whom the headings count. A search or a filter doesn't change them. */
     cohort: readonly Row[];
@@ -54,6 +56,7 @@
     model,
     view,
     label,
+    countLabel = m.students_need_work(),
     rows,
     cohort,
     standings: given,
@@ -112,6 +115,16 @@
     remember('name-order', next.names);
   }
 
+  /** Notices and tools come and go above the table, so its distance from the page's top is measured. */
+  function noteTop(table: HTMLElement): () => void {
+    const observer = new ResizeObserver(() =>
+      table.style.setProperty('--top', `${Math.round(table.getBoundingClientRect().top + scrollY)}px`),
+    );
+    observer.observe(table.parentElement ?? table);
+    observer.observe(document.body);
+    return () => observer.disconnect();
+  }
+
   function pick({ record }: Row, concept?: Concept): void {
     pressed = concept === undefined ? null : { record, concept };
     onpick(record);
@@ -136,8 +149,8 @@
   {@render below?.(one)}
 {/snippet}
 
-<div class={['students', { beside: student && laptop.current }]}>
-  <div class="stack-2 one-column">
+<div class={['students', { beside: student && laptop.current }]} {@attach noteTop}>
+  <div class="rows stack-2 one-column">
     {#if starts.length > 1}
       <Choice
         inline
@@ -154,6 +167,7 @@
     {:else}
       <StudentTable
         {label}
+        {countLabel}
         rows={page}
         {cohort}
         {standings}
@@ -186,8 +200,7 @@
 
 <style>
   .students {
-    /* The page's header and tools take the rest of the window. */
-    --height: max(20rem, 100vh - 7.75rem);
+    --height: max(26rem, 100vh - var(--top, 7rem) - var(--foot, 0px) - var(--s-3));
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-items: start;
@@ -195,6 +208,13 @@
   }
   .beside {
     grid-template-columns: minmax(0, 1fr) clamp(20rem, 28vw, 30rem);
+  }
+  @media not all and (max-width: 36rem) {
+    .rows {
+      display: flex;
+      flex-direction: column;
+      max-height: var(--height);
+    }
   }
   aside {
     position: relative;

@@ -43,7 +43,12 @@
 
 <style>
   .miss {
-    padding: var(--s-3);
+    /* The position is drawn for a whole screen, so its type is a step or two smaller here. */
+    --text-2: var(--text-1);
+    --text-3: var(--text-1);
+    --text-4: var(--text-1);
+    --text-5: var(--text-1);
+    padding: var(--s-2);
     border-radius: var(--r-control);
     background: var(--paper);
     font-size: var(--text-2);

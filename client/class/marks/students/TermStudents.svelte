@@ -9,6 +9,7 @@
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import type { DashboardAddress } from '../../base/dashboard-address.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
+  import { isUnstarted } from '../../meetings/meeting-list.ts';
   import { isMeetingRunning, withoutEarlyZeros } from '../../meetings/running-meeting.ts';
   import { sittingsSoFar } from '../../meetings/term.ts';
   import { watchRecords } from '../../people/records.svelte.ts';
@@ -57,7 +58,11 @@
   const stored = $derived(gradebook.answer?.gradebook ?? null);
   /** `view` is untracked, so only a new gradebook redraws the table. One is fetched whenever a step or a mark changes. */
   const book = $derived(stored && untrack(() => withoutEarlyZeros(stored, view)));
-  const attendance = $derived(book && untrack(() => attendanceIn(view, book)));
+  const arrivals = $derived(isUnstarted(view) ? 0 : view.students.length + 1);
+  const attendance = $derived.by(() => {
+    void arrivals;
+    return book && untrack(() => attendanceIn(view, book));
+  });
   const attendanceOf = (row: GradebookRow) => attendance?.(row) ?? [];
   const meetings = $derived(book && untrack(meetingsOver));
   const standings = $derived(fetched.answer?.standings ?? {});
@@ -157,13 +162,13 @@
   <td class={['bold', { wanting: isBehind(row) }]}>{average(row) ?? '–'}</td>
 {/snippet}
 
-{#snippet choice(id: string | null, label: string, count: number)}
+{#snippet choice(id: string | null, label: string)}
   <button
     class="chip filter"
     aria-pressed={id === (filter?.id ?? null)}
     onclick={() => address.showStudents({ filter: id })}
   >
-    {label} <b>{count}</b>
+    {label}
   </button>
 {/snippet}
 
@@ -180,8 +185,8 @@
       />
       <SectionFilter {view} bind:section />
       <div class="filters line-1" role="group" aria-label={m.students_show()}>
-        {@render choice(null, m.seating_show_all(), cohort.length)}
-        {#each filters as { id, label, rows: { length } } (id)}{@render choice(id, label, length)}{/each}
+        {@render choice(null, m.students_show_all({ count: cohort.length }))}
+        {#each filters as { id, label, rows: { length } } (id)}{@render choice(id, label(length))}{/each}
       </div>
     {/if}
     <div class="end line-2">{@render tools(everyone.length === 0)}</div>
@@ -223,7 +228,7 @@
       staysOpen
       onpick={pick}
     >
-      {#snippet above(row: GradebookRow)}<StudentFacts {view} book={shown} {row} />{/snippet}
+      {#snippet above(row: GradebookRow)}<StudentFacts book={shown} {row} meetings={attendanceOf(row)} />{/snippet}
       {#snippet below(row: GradebookRow)}
         {#if !hidden.outcomes}
           {#key row.record}<StudentMarks {model} {view} book={shown} {row} refresh={gradebook.refresh} />{/key}
@@ -262,14 +267,12 @@
   .filter {
     min-height: max(2rem, var(--touch) - 0.25rem);
     border: 1px solid transparent;
-    font-weight: 400;
     cursor: pointer;
   }
   .filter[aria-pressed='true'] {
     border-color: var(--action);
     background: var(--raised);
     box-shadow: inset 0 0 0 1px var(--action);
-    font-weight: 600;
   }
   @media (max-width: 36rem) {
     input {
@@ -307,6 +310,12 @@
     border-radius: var(--r-round);
   }
   i.came {
-    border: 0.275rem solid var(--promise);
+    border-color: var(--promise);
+    background: var(--promise);
+  }
+  @media (forced-colors: active) {
+    i.came {
+      border-width: 0.3rem;
+    }
   }
 </style>

@@ -16,8 +16,6 @@ export type StudentRow = Pick<RecordView, 'record' | 'name'> & Partial<RecordVie
 export interface StudentColumn<Row> extends Pick<GridColumn<Row>, 'id' | 'name' | 'value'> {
   /** It renders a `td`. */
   readonly cell: Snippet<[Row]>;
-  /** What the whole column comes to. */
-  readonly total?: string;
 }
 
 /** Sorts the students who most need work first. Among the others, those who are `behind` in their marks come first. */

@@ -16,7 +16,7 @@ import type { Attendance } from '../attendance.ts';
 
 export interface StudentFilter {
   readonly id: string;
-  readonly label: string;
+  readonly label: (count: number) => string;
   readonly passes: (row: GradebookRow) => boolean;
 }
 
@@ -37,7 +37,7 @@ export const needsReview = (row: Pick<GradebookRow, 'asksDeletion' | 'unlisted'>
 
 export const reviewFilter = (): StudentFilter => ({
   id: 'review',
-  label: m.students_show_review(),
+  label: (count) => m.students_show_review({ count }),
   passes: needsReview,
 });
 
@@ -61,26 +61,30 @@ export function weeklyFilters(facts: ClassFacts, chosen: string | null): readonl
   const { protocols, book, standings, attendanceOf, meetings } = facts;
   const current = currentHomework(book);
   const filters: readonly StudentFilter[] = [
-    { id: 'needs-work', label: m.students_show_needs(), passes: ({ record }) => needOf(standings[record]) > 0 },
+    {
+      id: 'needs-work',
+      label: (count) => m.students_show_needs({ count }),
+      passes: ({ record }) => needOf(standings[record]) > 0,
+    },
     ...allConcepts(protocols)
       .filter((concept) => concept === chosen)
       .map((concept): StudentFilter => ({
         id: concept,
-        label: m.students_show_concept({ concept: conceptWords(concept) }),
+        label: (count) => m.students_show_concept({ count, concept: conceptWords(concept) }),
         passes: ({ record }) => standings[record]?.[concept]?.standing === 'needs-work',
       })),
     ...meetings
       .filter((meeting) => meeting === meetings.at(-1) || meetingColumnId(meeting) === chosen)
       .map((meeting): StudentFilter => ({
         id: meetingColumnId(meeting),
-        label: m.students_show_absent({ meeting }),
+        label: (count) => m.students_show_absent({ count, meeting }),
         passes: (row) => attendanceOf(row).some((one) => one.meeting === meeting && !one.came),
       })),
     ...homeworkIn(book)
       .filter((column) => current.includes(column) || column.id === chosen)
       .map((column): StudentFilter => ({
         id: column.id,
-        label: m.students_show_unfinished({ number: column.assignment }),
+        label: (count) => m.students_show_unfinished({ count, number: column.assignment }),
         passes: (row) =>
           ['begun', 'not-begun'].includes(homeworkStatusOf(book, row, book.columns.indexOf(column)) ?? ''),
       })),
