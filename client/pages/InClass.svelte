@@ -101,7 +101,7 @@
       </Later>
     {/if}
     {#if showsMarks}
-      <Dialog title={m.own_term()} onclose={() => (showsMarks = false)} low>
+      <Dialog title={m.own_term()} onclose={() => (showsMarks = false)} low roomy>
         <OwnTerm {model} {view} />
       </Dialog>
     {/if}

@@ -48,6 +48,13 @@ export interface StudentWorkView {
   }[];
 }
 
+/** Where a student stands now, for their own device. */
+export interface OwnStandingsView {
+  readonly standings: Standings;
+  /** For each concept that needs work, one of their moves or answers that shows why. */
+  readonly mistakes: Readonly<Partial<Record<Concept, EvidenceView>>>;
+}
+
 /** How a class's understanding has changed. */
 export interface TrendView {
   /** The weeks in which anybody has work. The last shows where the class stands now. */
@@ -120,6 +127,21 @@ export function sealedMarksView(
     activities,
     sums: [],
   };
+}
+
+/** The latest miss on a concept, preferably one with the fault that its standing names. */
+export function mistakeAmong(
+  evidence: readonly EvidenceView[],
+  standings: Standings,
+  concept: Concept,
+): EvidenceView | undefined {
+  const { misconception, rule } = standings[concept] ?? {};
+  const misses = evidence.filter((one) => one.concept === concept && ['wrong', 'helped'].includes(one.outcome));
+  return (
+    misses.findLast((one) => one.misconception === misconception) ??
+    misses.findLast(({ source }) => source.kind === 'move' && source.rule === rule) ??
+    misses.at(-1)
+  );
 }
 
 export function evidenceViews(

@@ -32,7 +32,7 @@ import type {
   WorksheetResult,
 } from './class-view.ts';
 import type { FollowerCounts, FollowersFrame, DebriefCursor, DebriefFrame } from './debrief.ts';
-import type { MarksView, StudentMarksView, StudentWorkView, TrendView } from './marks-view.ts';
+import type { MarksView, OwnStandingsView, StudentMarksView, StudentWorkView, TrendView } from './marks-view.ts';
 import type { RoomCard, RoomView } from './room-view.ts';
 import type { RequestName, Requests } from './schemas.ts';
 import type { PatchFrame } from './view-patches.ts';
@@ -41,6 +41,7 @@ import type { RosterEffect } from '../class/people/roster/roster-effect.ts';
 import type { ColumnId } from '../class/base/columns.ts';
 import type { MeetingView } from './meeting-view.ts';
 import type { Standings } from '../class/evidence/standing.ts';
+import type { WeekAttempts } from '../class/marks/standings/week-standings.ts';
 import type { SheetView } from '../class/marks/progress-sheets-part.ts';
 import type { RecapView } from './recap-view.ts';
 
@@ -204,7 +205,12 @@ interface Data {
   readonly deeds: { readonly games: Readonly<Record<string, readonly StudentActivity[] | null>> };
   readonly marks: MarksView;
   /** `week`: the number of the meeting after which they hold. */
-  readonly standings: { readonly week: number; readonly standings: Readonly<Record<RecordId, Standings>> };
+  readonly standings: {
+    readonly week: number;
+    readonly standings: Readonly<Record<RecordId, Standings>>;
+    /** Only with a `scope`. */
+    readonly attempts?: Readonly<Record<RecordId, WeekAttempts>>;
+  };
   readonly trend: TrendView;
   readonly studentWork: StudentWorkView;
   readonly evidence: StudentMarksView;
@@ -212,7 +218,7 @@ interface Data {
   readonly attemptEvidence: { readonly work: StudentMarksView | null };
   readonly gradebook: { readonly gradebook: Gradebook };
   readonly sheets: { readonly sheets: readonly SheetView[] };
-  readonly ownTerm: { readonly gradebook: Gradebook };
+  readonly ownTerm: OwnStandingsView & { readonly gradebook: Gradebook };
   readonly lesson: { readonly lesson: Lesson };
   readonly draft: { readonly homework: HomeworkDraft };
   /** Parts belong together if they have the same `digest`. */

@@ -5,7 +5,7 @@
   interface Props {
     heading: string | Snippet;
     beside?: string;
-    level?: 2 | 3;
+    level?: 2 | 3 | 4;
     open?: boolean;
     kept?: boolean;
     children: Snippet;

@@ -1,6 +1,6 @@
 /**
- * A stamp that tells a student's page when to fetch their term's marks again. Every student's view has one, so it hashes
- * what `gradebookOf` reads instead of building a gradebook. A change to one student leaves the others' stamps alone,
+ * A stamp that tells a student's page when to fetch their term's marks and standings again. Every student's view has one, so
+ * it hashes what those are made from instead of working them out. A change to one student leaves the others' stamps alone,
  * unless it alters a column for everyone.
  */
 import { digestOf } from '../base/digest.ts';
@@ -12,21 +12,25 @@ import { MARK_KINDS, homeworkColumnId, type ColumnId } from '../base/columns.ts'
 import { currentTraits } from '../meetings/agenda/step-traits.ts';
 import { isDamaged, recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
 import { sectionOf, sectionsIn } from '../people/sections.ts';
-import { sealedMeetings } from './keys/sealed-tickets.ts';
+import { weekOf } from './standings/weeks.ts';
 import { extensionOf } from '../homework/deadlines.ts';
 import type { MarksState } from './types.ts';
 
 const CLASS_STAMPS = memo<string>();
 const OWN_STAMPS = memo<string>();
 
-/** `open`: the homework that the student can still do. The work on the rest is left unread in the class's snapshot. */
+/**
+ * `open`: the homework that the student can still do. The work on the rest is left unread in the class's snapshot.
+ * `sealed`: the keys of the scopes with sealed questions.
+ */
 export function termStamp(
   state: MarksState,
   register: Register,
   record: StudentRecord,
   open: readonly number[],
+  sealed: readonly string[],
 ): string {
-  const shared = CLASS_STAMPS([state, register], () => classStamp(state, register));
+  const shared = CLASS_STAMPS([state, register, sealed.join()], () => classStamp(state, register, sealed));
   const section = sectionOf(state, register, record.id);
   const work = open.map((assignment) => amountOfWork(state, assignment, record)).join();
   return OWN_STAMPS([record, shared, section, work], () => {
@@ -37,7 +41,7 @@ export function termStamp(
   });
 }
 
-function classStamp(state: MarksState, register: Register): string {
+function classStamp(state: MarksState, register: Register, sealed: readonly string[]): string {
   const { gradebook, sitting, term } = state;
   const records = recordsIn(register);
   const { ticket, isWrapUp } = currentTraits(state.agenda);
@@ -45,13 +49,8 @@ function classStamp(state: MarksState, register: Register): string {
     // No view has this secret, so nobody can work out a mark from a stamp by trying them all.
     salt: state.ownerTokenHash,
     rules: [gradebook.gradeBy, gradebook.leftOut, state.linksOnly, sectionsIn(state, register)],
-    meetings: [
-      state.sittings,
-      [...(state.topics ?? [])],
-      term.counted,
-      term.ticketSizes,
-      sealedMeetings(state, register),
-    ],
+    sealed,
+    meetings: [state.sittings, [...(state.topics ?? [])], term.counted, term.ticketSizes],
     current: [sitting, term.began, ticket, isWrapUp, workIn(state.portfolio, { meeting: sitting }).size > 0],
     homework: state.assignments.map((assignment, i) => homeworkInputs(state, records, assignment, i + 1)),
     uploads: uploadsIn(gradebook).map((upload) => [upload, hasEnteredMark(records, upload.id)]),
@@ -68,7 +67,7 @@ function homeworkInputs(
   const hasWork =
     workIn(state.portfolio, { assignment: number }).size > 0 || Boolean(state.worksheets.get(number)?.size);
   const counts = hasWork || hasEnteredMark(records, homeworkColumnId(number));
-  const inputs = [title, open, until, deadlines, lapsed, gone, counts];
+  const inputs = [title, open, until, deadlines, lapsed, gone, counts, weekOf(state, { assignment: number })];
   if (!('task' in assignment) || assignment.task.kind !== 'own') return inputs;
   // Sealed marks are withheld from everyone until the last extension ends.
   const extensions = assignment.task.sealed ? records.map((record) => extensionOf(record, number) ?? 0) : [];

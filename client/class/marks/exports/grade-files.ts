@@ -26,6 +26,11 @@ export interface DetailColumns {
   readonly cellsOf: (row: GradebookRow) => Cells;
 }
 
+export interface ColumnDetails extends DetailColumns {
+  /** They come after all other columns, and describe the student even if they weren't given this work. */
+  readonly standings: DetailColumns;
+}
+
 export interface GradeFileOptions {
   readonly format: 'spreadsheet' | 'moodle' | 'canvas';
   readonly code: string;
@@ -39,7 +44,7 @@ export interface GradeFileOptions {
   /** Replaces the name of a single column in Moodle and Canvas. */
   readonly title?: string | undefined;
   /** If set, a spreadsheet of a single column includes these details. */
-  readonly details?: DetailColumns | undefined;
+  readonly details?: ColumnDetails | undefined;
 }
 
 /**
@@ -129,7 +134,7 @@ function sheetCells(book: Gradebook, row: GradebookRow, index: number) {
 /** The spreadsheet's extra columns for each grade. They come after all the marks. */
 const REMARKS = ['status', 'computed', 'note'] as const;
 
-/** The section column. It comes last, so that the other columns are in the same place for every class. */
+/** The section column. It comes after the marks, so that those are in the same place for every class. */
 function sectionColumn({ rows }: Gradebook): readonly string[] {
   return rows.some(({ section }) => section !== undefined) ? ['section'] : [];
 }
@@ -157,15 +162,16 @@ function termSheet(book: Gradebook, rows: readonly GradebookRow[], items: readon
   );
 }
 
-function detailSheet(book: Gradebook, rows: readonly GradebookRow[], index: number, details: DetailColumns): string {
+function detailSheet(book: Gradebook, rows: readonly GradebookRow[], index: number, details: ColumnDetails): string {
   const blank = Object.fromEntries(details.columns.map((column) => [column, '']));
   const isUnassigned = ({ unassigned = [] }: GradebookRow) => unassigned.includes(book.columns[index]?.id ?? '');
   return csvText<string>(
-    ['name', 'id', 'email', 'grade', ...details.columns, ...REMARKS, ...sectionColumn(book)],
+    ['name', 'id', 'email', 'grade', ...details.columns, ...REMARKS, ...sectionColumn(book), ...details.standings.columns],
     rows.map((row) => ({
       ...studentCells(row),
       ...(isUnassigned(row) ? { ...blank, username: row.username ?? '', state: 'unassigned' } : details.cellsOf(row)),
       ...sheetCells(book, row, index),
+      ...details.standings.cellsOf(row),
     })),
   );
 }

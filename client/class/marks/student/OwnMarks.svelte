@@ -1,35 +1,28 @@
 <script lang="ts">
-  import { allConcepts } from '#shared/learning/questions/concepts.ts';
   import type { EvidenceView, StudentMarksView } from '#shared/wire/marks-view.ts';
   import { m } from '#messages';
   import Fold from '#client/ui/parts/Fold.svelte';
   import { offeredProtocols } from '#client/protocol.ts';
   import QuestionCard from '#client/learning/questions/QuestionCard.svelte';
-  import { conceptWords } from '#client/ui/words/by-id.ts';
   import { questionWords } from '#client/learning/questions/words.ts';
   import { attemptOutcomeWords } from '#client/ui/words/marks.ts';
   import ActivityList from '../../evidence/ActivityList.svelte';
   import EvidenceList from '../../evidence/EvidenceList.svelte';
   import { sumLines } from '../../evidence/sum-words.ts';
-  import { standingSummary } from '../../evidence/standing-words.ts';
 
-  /** A student's two marks, how they were worked out, and where they stand on each concept. */
+  /** A student's two marks in one piece of work, how they were worked out, and the moves and answers in it. */
   let { work, corrected = false }: { work: StudentMarksView; corrected?: boolean } = $props();
 
   const UNGRADED = { none: m.marks_no_ticket, unticked: m.marks_ticket_unticked, unfinished: m.marks_ticket_short };
 
   const protocols = offeredProtocols();
   const uid = $props.id();
-  const { marks, evidence, standings } = $derived(work);
+  const { marks, evidence } = $derived(work);
   const { done, offered } = $derived(marks.activities);
-  const [weakest] = $derived(marks.weakest);
   const graded = $derived(evidence.filter((one) => one.graded));
-  const attempts = $derived(evidence.filter(({ outcome }) => outcome !== 'unanswered'));
-  /** An instructor's questions without a concept are listed here only if there is no list of graded questions. */
-  const concepts = $derived(
-    [...allConcepts(protocols), ...(marks.graded === undefined ? [null] : [])].filter((concept) =>
-      attempts.some((one) => one.concept === concept),
-    ),
+  /** The attempts that aren't listed as a ticket's questions. */
+  const others = $derived(
+    evidence.filter((one) => one.outcome !== 'unanswered' && !(one.graded && marks.graded !== undefined)),
   );
   /** The ticket may have ended before the student could read this explanation. */
   const last = $derived(
@@ -89,21 +82,10 @@
       <EvidenceList evidence={graded} isBare />
     </Fold>
   {/if}
-  {#if concepts.length > 0}
-    <div>
-      <h2 class="heading-5">{m.marks_where_you_stand()}</h2>
-      {#if attempts.some((one) => !one.graded)}<p class="muted">{m.marks_games_are_free()}</p>{/if}
-    </div>
-  {/if}
-  {#if weakest !== undefined}<p>{m.marks_own_weakest({ concept: conceptWords(weakest) })}</p>{/if}
-  {#each concepts as concept (concept)}
-    {const some = $derived(attempts.filter((one) => one.concept === concept))}
-    {const own = $derived(standings?.[concept ?? ''])}
-    <Fold
-      heading={concept === null ? m.own_question_source() : conceptWords(concept)}
-      beside={own ? standingSummary(own) : scoreWords(some)}
-    >
-      <EvidenceList evidence={some} isBare />
+  {#if others.length > 0}
+    <Fold heading={marks.graded ? m.marks_ungraded() : m.marks_own_attempts()} beside={scoreWords(others)}>
+      <EvidenceList evidence={others} isBare />
     </Fold>
-  {/each}
+    {#if others.some((one) => !one.graded)}<p class="muted">{m.marks_games_are_free()}</p>{/if}
+  {/if}
 </section>

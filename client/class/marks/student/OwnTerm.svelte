@@ -7,11 +7,14 @@
   import { markKindWords } from '#client/ui/words/marks.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
   import PartialMarks from '../../people/student/PartialMarks.svelte';
+  import OwnStandings from './OwnStandings.svelte';
   import OwnTermEntry from './OwnTermEntry.svelte';
   import { LiveQuery } from '../../base/fetched.svelte.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
 
   let { model, view }: { model: Pick<ClassModel, 'request'>; view: StudentView } = $props();
+
+  const uid = $props.id();
 
   const fetched = new LiveQuery(
     () => model.request('ownTerm', {}),
@@ -20,6 +23,8 @@
     { staleIn: ({ gradebook }) => gradebook.staleIn },
   );
   const reply = $derived(fetched.refusal ?? fetched.answer);
+  /** An explanation could give away the answer to a question that is being asked. */
+  const isAsked = $derived(view.discussion !== null || view.quiz?.purpose === 'ticket');
 </script>
 
 {#if reply === null}
@@ -39,27 +44,42 @@
   {const [row] = $derived(book.rows)}
   {const isPartial = $derived(book.partial ?? view.provisional)}
   {#if isPartial}<PartialMarks {view} />{/if}
-  {#if row === undefined || book.columns.length === 0}
-    {#if !isPartial}<p class="quiet">{m.own_term_empty()}</p>{/if}
-  {:else}
-    {const average = $derived(averageOf(book, row, book.gradeBy))}
-    {#if !isPartial}
-      <div>
-        <p>
-          <b>{m.term_average()}</b>
-          {#if average === null}
-            {m.own_term_no_average()}
-          {:else}
-            <span class="heading-6">{average}</span><span class="small quiet">/ 100</span>
-          {/if}
-        </p>
-        <p class="muted small">{m.own_term_words({ mark: markKindWords(book.gradeBy) })}</p>
-      </div>
+  <div class="parts">
+    <OwnStandings standings={reply.standings} mistakes={reply.mistakes} {view} {isAsked} level={3} />
+    {#if row === undefined || book.columns.length === 0}
+      {#if !isPartial}<p class="quiet">{m.own_term_empty()}</p>{/if}
+    {:else}
+      {const average = $derived(averageOf(book, row, book.gradeBy))}
+      <section class="stack-3 one-column" aria-labelledby={uid}>
+        <h3 class="heading-5" id={uid}>{m.own_term_work()}</h3>
+        {#if !isPartial}
+          <div>
+            <p>
+              <b>{m.term_average()}</b>
+              {#if average === null}
+                {m.own_term_no_average()}
+              {:else}
+                <span class="heading-6">{average}</span><span class="small quiet">/ 100</span>
+              {/if}
+            </p>
+            <p class="muted small">{m.own_term_words({ mark: markKindWords(book.gradeBy) })}</p>
+          </div>
+        {/if}
+        <ul class="stack-1 one-column">
+          {#each book.columns as column, index (column.id)}
+            <OwnTermEntry {model} {view} {book} {row} {column} {index} {isAsked} />
+          {/each}
+        </ul>
+      </section>
     {/if}
-    <ul class="stack-1 one-column">
-      {#each book.columns as column, index (column.id)}
-        <OwnTermEntry {model} {view} {book} {row} {column} {index} />
-      {/each}
-    </ul>
-  {/if}
+  </div>
 {/if}
+
+<style>
+  .parts {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(22rem, 100%), 1fr));
+    gap: var(--s-5) var(--s-6);
+    align-items: start;
+  }
+</style>

@@ -14,6 +14,7 @@
   import { LiveQuery } from '../../base/fetched.svelte.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
   import Fold from '#client/ui/parts/Fold.svelte';
+  import { conceptWords } from '#client/ui/words/by-id.ts';
   import { deadlineWords } from '#client/ui/words/dates.ts';
   import { columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
   import { markKindWords } from '#client/ui/words/marks.ts';
@@ -21,6 +22,8 @@
   import ActivityList from '../../evidence/ActivityList.svelte';
   import CellMarks from '../../evidence/grids/CellMarks.svelte';
   import EvidenceList from '../../evidence/EvidenceList.svelte';
+  import StandingMark from '../../evidence/StandingMark.svelte';
+  import { STANDING_WORDS } from '../../evidence/standing-words.ts';
 
   interface Props {
     model: Pick<ClassModel, 'request'>;
@@ -29,8 +32,10 @@
     row: GradebookRow;
     column: GradebookColumn;
     index: number;
+    /** The class is being asked a question, so no explanation is shown. */
+    isAsked: boolean;
   }
-  let { model, view, book, row, column, index }: Props = $props();
+  let { model, view, book, row, column, index, isAsked }: Props = $props();
 
   const { scope, isLeftOut, part } = $derived(columnTraits(column));
   const cells = $derived(MARK_KINDS.map((kind) => cellOf(book, row, index, kind)));
@@ -40,8 +45,6 @@
       cells.some(({ state, computed }) => computed !== null || state === 'missing'),
   );
   const { adjustment } = $derived(cellOf(book, row, index, book.gradeBy));
-  /** The explanations could give away the answer to a question that is being asked. */
-  const isAsked = $derived(view.discussion !== null || view.quiz?.purpose === 'ticket');
 
   /** An extension counts if it ends after the deadline, or if it is all that keeps closed homework open to the student. */
   function isExtendedTo(extension: number, { assignment, open, until }: HomeworkColumn): boolean {
@@ -70,7 +73,7 @@
 </script>
 
 <li class="stack-2 one-column ruled" {@attach noticeWhenNear}>
-  <h3 class="heading-4 breaks">{columnWords(column)} <span class="small muted">{columnDetail(column)}</span></h3>
+  <h4 class="heading-4 breaks">{columnWords(column)} <span class="small muted">{columnDetail(column)}</span></h4>
   {#if column.sealed}
     <p class="muted small">{column.kind === 'meeting' ? m.ticket_sealed() : m.homework_sealed()}</p>
   {:else if isLeftOut}
@@ -104,7 +107,7 @@
     {/if}
   {/if}
   {#if hasWork && part !== 'legacy'}
-    <Fold heading={m.own_term_evidence()} bind:open={isUnfolded}>
+    <Fold heading={m.own_term_evidence()} level={4} bind:open={isUnfolded}>
       {#if isAsked}
         <p class="muted">{m.own_term_later()}</p>
       {:else if work.refusal !== null}
@@ -112,8 +115,25 @@
       {:else if work.answer === null}
         <p class="quiet" role="status">{m.keep_coming()}</p>
       {:else}
-        {const { activities, evidence } = $derived(work.answer)}
+        {const { activities, evidence, standings = {} } = $derived(work.answer)}
+        {const tried = $derived(
+          Object.entries(standings).filter(([concept]) => evidence.some((one) => one.concept === concept)),
+        )}
         <div class="stack-3 one-column">
+          {#if tried.length > 0}
+            <div class="stack-1">
+              <p class="bold">{m.own_term_that_week()}</p>
+              <ul>
+                {#each tried as [concept, own] (concept)}
+                  {const standing = $derived(own?.standing ?? 'not-met')}
+                  <li>
+                    <StandingMark {standing} />
+                    {conceptWords(concept)} <span class="small muted">{STANDING_WORDS[standing]()}</span>
+                  </li>
+                {/each}
+              </ul>
+            </div>
+          {/if}
           <ActivityList {activities} />
           {#if evidence.length === 0}
             <p class="muted">{m.own_term_no_evidence()}</p>

@@ -2,6 +2,7 @@
 import { attemptByToken } from '#shared/class/homework/attempts.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import {
+  attemptsInWeek,
   countsIn,
   sealedScopes,
   standingsIn,
@@ -9,6 +10,7 @@ import {
 } from '#shared/class/marks/standings/week-standings.ts';
 import { weeksIn } from '#shared/class/marks/standings/weeks.ts';
 import { conceptsNeedingWork, standingsOfWork } from '#shared/class/evidence/standing.ts';
+import { ownStandingsView } from '#shared/host/class/marks/own-standings.ts';
 import { loadWeek, studentWorkView, tallyWeek } from '#shared/host/class/marks/standings.ts';
 import { NO_WORK, workIn } from '#shared/class/evidence/evidence.ts';
 import { homeworkColumnId, meetingColumnId } from '#shared/class/base/columns.ts';
@@ -89,7 +91,11 @@ export const MARKS_HANDLERS = {
     const { register } = classroom.personalData;
     const sealed = forPractice ? sealedScopes(viewed.state, register, classroom.now()) : [];
     const all = standingsIn({ ...viewed, sealed }, register, { section, onlyTaught: forPractice });
-    return { ok: true, week: viewed.week, standings: onlySeen(all, sees) };
+    const standings = onlySeen(all, sees);
+    const attempts = recordsIn(register)
+      .filter(({ id }) => scope !== undefined && id in standings)
+      .map((record) => [record.id, attemptsInWeek({ ...viewed, sealed }, record)] as const);
+    return { ok: true, week: viewed.week, standings, ...(scope && { attempts: Object.fromEntries(attempts) }) };
   }),
 
   trend: asInstructor(async (classroom, { section }, { sees, deps }) => {
@@ -118,16 +124,11 @@ export const MARKS_HANDLERS = {
 
   ownTerm: asStudent(async ({ classroom, student, device }) => {
     if (classroom.state.linksOnly && !device.hasProof) return refused('link-required');
+    const { personalData } = classroom;
+    const standings = await ownStandingsView(classroom, device.own);
     const book = await gradebookIn(classroom, device.own);
-    return {
-      ok: true,
-      gradebook: ownTermOf(
-        classroom.personalData.deviceLookup(classroom.state),
-        book,
-        device,
-        classroom.personalData.of(student),
-      ),
-    };
+    const gradebook = ownTermOf(personalData.deviceLookup(classroom.state), book, device, personalData.of(student));
+    return { ok: true, gradebook, ...standings };
   }),
 
   evidence: (caller, request) => (caller.class?.subscriber.teacher ? anyEvidence : ownEvidence)(caller, request),

@@ -68,6 +68,19 @@ export function standingsOfStudent(viewed: WeekInView, record: StudentRecord): S
   return standingsOf(talliesOf(viewed, record), viewed.week);
 }
 
+/** For each concept, a student's counted attempts in one week, without those of earlier weeks. */
+export type WeekAttempts = Readonly<Partial<Record<Concept, { readonly right: number; readonly asked: number }>>>;
+
+export function attemptsInWeek(viewed: WeekInView, record: StudentRecord): WeekAttempts {
+  const before = talliesAfter(viewed, pastOf(viewed), record);
+  const counts = Object.entries(talliesOf(viewed, record)).map(([concept, tally]) => {
+    const right = tally.right - (before[concept]?.right ?? 0);
+    const missed = tally.missed - (before[concept]?.missed ?? 0);
+    return [concept, { right, asked: right + missed }] as const;
+  });
+  return Object.fromEntries(counts.filter(([, { asked }]) => asked > 0));
+}
+
 export interface StudentChoice {
   readonly section?: Section | null | undefined;
   /** Leaves out the sections that have yet to hold the week's meeting. */

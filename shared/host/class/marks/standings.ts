@@ -20,7 +20,7 @@ import type { Shelves } from '../base/log.ts';
 import type { PersonalData } from '../people/personal-data.ts';
 import type { GameMarker } from './game-marker.ts';
 
-interface Loading {
+export interface Loading {
   readonly protocols: ClassProtocols;
   readonly state: MarksState;
   readonly marker: GameMarker;

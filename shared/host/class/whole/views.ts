@@ -1,7 +1,7 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
 import type { ClassProtocols } from '#shared/class/base/protocol.ts';
 import { correctionsIn } from '#shared/class/marks/keys/answer-keys.ts';
-import { workIn } from '#shared/class/evidence/evidence.ts';
+import { scopeKey, workIn } from '#shared/class/evidence/evidence.ts';
 import { highlightedMoment } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { dashboardDiscussion, studentDiscussion } from '#shared/class/meetings/discussion/discussion-views.ts';
 import type { Student } from '#shared/class/base/people.ts';
@@ -26,7 +26,7 @@ import { placesOf } from '#shared/class/meetings/rooms/seating.ts';
 import type { ClassState } from '#shared/class/whole/types.ts';
 import type { DashboardView, SittingView, StudentOfClass, StudentView } from '#shared/wire/class-view.ts';
 import { deletionRequests } from '#shared/class/people/students.ts';
-import { isDamaged, nameIn, partIn, recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
+import { isDamaged, nameIn, partIn, recordsIn } from '#shared/class/people/records/records.ts';
 import { quizView, sealedQuiz } from '#shared/class/evidence/quiz.ts';
 import { quizAtStep } from '#shared/class/meetings/ticket/ticket-quiz.ts';
 import { ticketView } from '#shared/class/meetings/ticket/ticket-view.ts';
@@ -64,7 +64,7 @@ import {
   withCurrentWork,
 } from '#shared/class/marks/whose-work/meeting-work.ts';
 import { isLockedOut, isOverridden, type Device } from '#shared/class/people/devices/devices.ts';
-import type { Concept } from '#shared/learning/questions/concepts.ts';
+import { isSealed as isHomeworkSealed } from '#shared/class/homework/awaited-work.ts';
 import { helpFields } from '../marks/help-fields.ts';
 import type { SentHints } from '../meetings/sent-hints.ts';
 import { meetingColumnId } from '#shared/class/base/columns.ts';
@@ -332,11 +332,14 @@ function cameAt({ term }: ClassState, pseudonyms: readonly string[]): number | n
 
 const SEALED = memo<readonly string[]>();
 
-function ownNeeds(classroom: ViewedClass, own: StudentRecord): readonly Concept[] {
-  const { protocols, state } = classroom;
-  const { register } = classroom.personalData;
-  const sealed = SEALED([state, register], () => sealedScopes(state, register, classroom.now()));
-  return conceptsNeedingWork(standingsOfStudent({ ...currentWeek(protocols, state), sealed }, own));
+/** A homework's seal can end by the clock alone, so those that were sealed are looked at again. */
+function sealedNow({ state, personalData: { register }, now }: ViewedClass): readonly string[] {
+  const sealed = SEALED([state, register], () => sealedScopes(state, register, now()));
+  const hasEnded = (key: string): boolean =>
+    state.assignments.some(
+      (_, i) => key === scopeKey({ assignment: i + 1 }) && !isHomeworkSealed(state, register, i + 1, now()),
+    );
+  return sealed.filter((key) => !hasEnded(key));
 }
 
 /** Null if the student is no longer in the class. */
@@ -378,6 +381,8 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   const isEnding = currentTraits(state.agenda).isWrapUp && isOnlyPlay(state.agenda.steps);
   const shownQuiz = quiz && quizView(protocols, state, quiz);
   const open = homework.map(({ assignment }) => assignment);
+  const sealed = sealedNow(classroom);
+  const stamp = termStamp(state, personalData.register, record, open, sealed);
   return {
     role: 'student',
     code,
@@ -416,23 +421,25 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
         state.agenda.at,
         isWithheld,
         isSealed,
+        stamp,
         works.length,
         ...works,
       ],
       () => {
         const pooled = isWithheld ? state : withCurrentWork(state, counted, aliases);
+        const standings = standingsOfStudent({ ...currentWeek(protocols, state), sealed }, record);
         return {
           meeting: sitting.meeting,
           ...(isSealed
             ? sealedMarks(protocols, pooled, state.sitting, marked)
             : studentMarksIn(protocols, pooled, scope, marked)),
-          weakest: isWithheld ? [] : ownNeeds(classroom, record),
+          weakest: isWithheld ? [] : conceptsNeedingWork(standings),
           ...(isWithheld && { withheld: true }),
         };
       },
     ),
     corrections: CORRECTIONS([state.term], () => correctionsIn(state)),
-    termStamp: termStamp(state, personalData.register, record, open),
+    termStamp: stamp,
     discussion: discussion && { ...discussion, ...classroom.reasons.fieldFor(student) },
     stalled,
   };
