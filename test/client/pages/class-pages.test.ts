@@ -461,6 +461,7 @@ describe('during a discussion', () => {
     expect(line().asked).not.toContain('reason');
     await fireEvent.keyDown(field, { key: 'Enter' });
     await flush();
+    line().take('enter');
     expect(line().take('reason').request).toEqual({ discussion: 1, text: '可能已经选定' });
   });
 

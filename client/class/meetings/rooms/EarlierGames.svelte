@@ -3,30 +3,31 @@
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { providedReplays } from '../../base/replays.ts';
+  import type { CardSize } from './room-card-model.svelte.ts';
 
   /** How a room's earlier games in this sitting went. Pressing one opens its replay. */
   interface Props {
     games: readonly PlayedGame[];
-    /** A compact card has room only for the icons. */
-    isCompact: boolean;
+    /** A large card has them in its header, and a compact one has room only for their icons. */
+    size: CardSize;
     /** Hears why a replay couldn't be opened, or null if it was. */
     onreplay: (failure: string | null) => void;
   }
-  let { games, isCompact, onreplay }: Props = $props();
+  let { games, size, onreplay }: Props = $props();
 
   const ICONS = { agreed: 'check', broken: 'warn', failed: 'close' } as const;
 
   const replays = providedReplays();
 </script>
 
-<p class={['earlier small', { compact: isCompact }]}>
-  <span class={isCompact ? 'hidden' : 'muted'}>{m.board_earlier()}</span>
+<p class={['earlier small', `on-${size}`]}>
+  <span class={size === 'medium' ? 'muted' : 'hidden'}>{m.board_earlier()}</span>
   {#each games as { session, battle, night, result = 'failed' }, i (session)}
     {const number = $derived(battle ?? night ?? i + 1)}
     {const kind = $derived(battle === undefined ? (night === undefined ? 'game' : 'night') : 'battle')}
     {const label = $derived(m.board_earlier_game({ kind, number, result }))}
     {const look = $derived({ 'soft-good': result === 'agreed', 'soft-bad': result === 'broken' })}
-    {#if isCompact}
+    {#if size === 'compact'}
       <span class={['chip', look]} role="img" aria-label={label} title={label}><Icon name={ICONS[result]} /></span>
     {:else}
       <button
@@ -35,7 +36,7 @@
         title={label}
         onclick={async () => onreplay((await replays(session)?.(0)) ?? null)}
       >
-        {number}<Icon name={ICONS[result]} />{#if result === 'broken'}{m.board_earlier_broken()}{/if}
+        <Icon name={ICONS[result]} />{result === 'broken' ? m.board_earlier_broken({ kind, number }) : number}
       </button>
     {/if}
   {/each}
@@ -51,9 +52,9 @@
     padding: 0 var(--card-inset) var(--s-1);
   }
   .chip {
-    gap: 0.2rem;
+    gap: 1px;
     min-height: 1.5rem;
-    padding: 0 0.5em;
+    padding: 0 0.4em 0 0.3em;
   }
   button {
     z-index: 2;
@@ -63,11 +64,15 @@
   button:hover {
     box-shadow: 0 0 0 1px;
   }
-  .compact {
+  .on-large {
+    flex: 1;
+    padding: 2px 0;
+  }
+  .on-compact {
     gap: 1px;
     padding-bottom: 2px;
   }
-  .compact .chip {
+  .on-compact .chip {
     min-height: 0;
     padding: 1px;
   }

@@ -92,6 +92,11 @@
     {/each}
   </div>
 {/snippet}
+{#snippet history()}
+  {#if earlier.length > 0}
+    <EarlierGames games={earlier} {size} onreplay={(words: string | null) => (failure = words)} />
+  {/if}
+{/snippet}
 {#snippet standstill()}
   {#if summary?.phase === 'paused'}
     <p class="row-2"><Icon name="pause" />{capitalised(m.board_paused())}</p>
@@ -135,12 +140,11 @@
       {/if}
     {:else}
       {#if view?.series}<span class="battle muted">{m.board_battle(view.series)}</span>{/if}
+      {#if size === 'large'}{@render history()}{/if}
       {#if !hidden.outcomes}<OutcomeChip {card} />{/if}
     {/if}
   </header>
-  {#if earlier.length > 0}
-    <EarlierGames games={earlier} {isCompact} onreplay={(words: string | null) => (failure = words)} />
-  {/if}
+  {#if size !== 'large'}{@render history()}{/if}
   {#if progress !== undefined && !isCompact}
     <p class="night spread small">
       {nightTitle(protocolIn(protocols, progress).cast, progress.nightNumber)}<RoomStars nights={progress.nights} />

@@ -117,7 +117,10 @@
     </div>
   {/if}
   <p>
-    <a class="tap-line" href={withBase(`/desk/${view.code}?tab=students&student=${encodeURIComponent(row.record)}`)}>
+    <a
+      class="muted tap-line"
+      href={withBase(`/desk/${view.code}?tab=students&student=${encodeURIComponent(row.record)}`)}
+    >
       {m.seating_record()}
     </a>
   </p>

@@ -70,7 +70,10 @@
     height: 1.5rem;
   }
   .flagged {
-    background: var(--away-soft);
+    box-shadow: inset 0 0 0 1px var(--focus);
+  }
+  .flagged > :global(.icon) {
+    color: var(--focus);
   }
   .words {
     display: grid;
