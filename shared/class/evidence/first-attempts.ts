@@ -43,7 +43,7 @@ function attemptOf(protocols: Outlined, concept: Concept, one: Evidence): FirstA
   const fault: Misconception | RuleId = (one.source.kind === 'move' ? one.source.rule : one.misconception) ?? '';
   const sides = sidesOf(protocols, concept);
   const taken = sideOf(protocols, one);
-  const isWrongSide = taken !== null && !one.right && !sides?.faultsWithin[concept]?.includes(fault);
+  const isWrongSide = taken !== null && !one.right && !sides?.isFaultWithin(concept, fault, optionOf(one));
   const side = isWrongSide ? OPPOSITE[taken] : taken;
   return {
     outcome: isMiss ? (one.harmful ? 'harmful' : 'missed') : one.routine ? 'routine' : 'right',

@@ -86,8 +86,8 @@ export type Side = 'yes' | 'no';
 export interface Sides {
   /** By concept: the sides that a student must get right to have understood it. The one that games seldom test is last. */
   readonly needed: Readonly<Record<string, readonly Side[]>>;
-  /** By concept: the misconceptions and broken rules that take the right side, and get its details wrong. */
-  readonly faultsWithin: Readonly<Record<string, readonly string[]>>;
+  /** Whether a mistake takes the right side, and only gets its details wrong. `fault` is its misconception or broken rule. */
+  readonly isFaultWithin: (concept: string, fault: string, option: string | null) => boolean;
   /** The side that an option of a question takes, by its id. */
   readonly ofOption: (concept: string, option: string) => Side | null;
   /** The side that a move takes. `letters` are the grounds that the player had for it. */

@@ -19,8 +19,8 @@ export class ClassServer {
   readonly faults: string[] = [];
   code = '';
   readonly #token = newToken();
-  readonly #store = mortalStore(() => this.now);
-  readonly #server = new InProcessServer('whose work', this.#store);
+  readonly store = mortalStore(() => this.now);
+  readonly #server = new InProcessServer('whose work', this.store);
   #lines: Line[] = [];
   #desk?: Line;
 
@@ -33,6 +33,10 @@ export class ClassServer {
 
   get now(): number {
     return this.#server.wallTime();
+  }
+
+  get credential(): { code: string; token: string } {
+    return { code: this.code, token: this.#token };
   }
 
   connect(): Line {
@@ -49,7 +53,7 @@ export class ClassServer {
   async desk(): Promise<Line> {
     if (this.#desk !== undefined) return this.#desk;
     this.#desk = this.connect();
-    accepted(await this.#desk.ask('enterClass', { code: this.code, token: this.#token }));
+    accepted(await this.#desk.ask('enterClass', this.credential));
     return this.#desk;
   }
 
@@ -89,7 +93,7 @@ export class ClassServer {
   /** A long time passes while the server runs. Only its last heartbeats are simulated. */
   async run(time: number): Promise<void> {
     await this.#server.sleep(time - HEARTBEAT_MS, false);
-    this.#store.setHeartbeat(this.now + HEARTBEAT_MS);
+    this.store.setHeartbeat(this.now + HEARTBEAT_MS);
     await this.wait(HEARTBEAT_MS);
   }
 

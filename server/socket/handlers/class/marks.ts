@@ -100,11 +100,13 @@ export const MARKS_HANDLERS = {
 
   trend: asInstructor(async (classroom, { section }, { sees, deps }) => {
     const viewed = await tallyWeek(classroom, deps.clock);
-    const { register } = classroom.personalData;
+    const { personalData } = classroom;
+    // As in the dashboard's tables, a student without a section is counted only with the whole class.
+    const isCounted = (id: string): boolean => sees(id) && (!section || personalData.sectionOf(id) === section);
     const weeks = weeksIn(viewed.state).map(({ meeting: week }) =>
-      countsIn({ ...viewed, week }, register, { section }, sees),
+      countsIn({ ...viewed, week }, personalData.register, {}, isCounted),
     );
-    const standings = onlySeen(standingsIn(viewed, register, { section }), sees);
+    const standings = onlySeen(standingsIn(viewed, personalData.register), isCounted);
     return { ok: true, weeks, needs: classNeeds(classroom.protocols, standings) };
   }),
 

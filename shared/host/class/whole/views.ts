@@ -333,11 +333,14 @@ function cameAt({ term }: ClassState, pseudonyms: readonly string[]): number | n
 const SEALED = memo<readonly string[]>();
 
 /** A homework's seal can end by the clock alone, so those that were sealed are looked at again. */
-function sealedNow({ state, personalData: { register }, now }: ViewedClass): readonly string[] {
-  const sealed = SEALED([state, register], () => sealedScopes(state, register, now()));
+function sealedNow(classroom: ViewedClass): readonly string[] {
+  const { state } = classroom;
+  const { register } = classroom.personalData;
+  const now = classroom.now();
+  const sealed = SEALED([state, register], () => sealedScopes(state, register, now));
   const hasEnded = (key: string): boolean =>
     state.assignments.some(
-      (_, i) => key === scopeKey({ assignment: i + 1 }) && !isHomeworkSealed(state, register, i + 1, now()),
+      (_, i) => key === scopeKey({ assignment: i + 1 }) && !isHomeworkSealed(state, register, i + 1, now),
     );
   return sealed.filter((key) => !hasEnded(key));
 }

@@ -141,24 +141,19 @@ describe('pressing one button', () => {
     expect(accepting(sofar, accepts(true), accepts(true)).standing).toBe('understood');
   });
 
-  test.each(['promising', 'accepting'])(
-    'a wrong answer on %s that takes the other side belongs to the key’s',
-    (concept) => {
-      const sides = Array.from({ length: 60 }, (_, i) => versionedSeed(PROTOCOLS[0], `side ${i}`, 3)).flatMap(
-        (seed) => {
-          const question = generateQuestion(PROTOCOLS, concept, seed);
-          const right = SIDES.ofOption(concept, question.key);
-          return question.options
-            .filter(({ id }) => ![null, right].includes(SIDES.ofOption(concept, id)))
-            .map(
-              ({ id }) =>
-                attemptsIn(PROTOCOLS, [answerEvidence(question, concept, seed, id)]).get(concept)[0].side === right,
-            );
-        },
-      );
-      expect(new Set(sides)).toEqual(new Set([true]));
-    },
-  );
+  test.each(['promising', 'accepting'])('a wrong answer on %s belongs to the key’s side', (concept) => {
+    const sides = Array.from({ length: 60 }, (_, i) => versionedSeed(PROTOCOLS[0], `side ${i}`, 3)).flatMap((seed) => {
+      const question = generateQuestion(PROTOCOLS, concept, seed);
+      const right = SIDES.ofOption(concept, question.key);
+      return question.options
+        .filter(({ id }) => SIDES.ofOption(concept, id) !== null)
+        .map(
+          ({ id }) =>
+            attemptsIn(PROTOCOLS, [answerEvidence(question, concept, seed, id)]).get(concept)[0].side === right,
+        );
+    });
+    expect(new Set(sides)).toEqual(new Set([true]));
+  });
 });
 
 describe('in a later week', () => {
