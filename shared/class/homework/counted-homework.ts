@@ -8,8 +8,7 @@ import { masteryOf } from '../evidence/mastery.ts';
 import type { Person } from '../base/people.ts';
 import { assignmentIn } from './assignments.ts';
 import { givenSheets, practiceFor } from './assignees.ts';
-import { extensionOf } from './deadlines.ts';
-import { overdueOf, withoutOverdueWork } from './overdue-devices.ts';
+import { overdueFor, withoutOverdueWork } from './overdue-devices.ts';
 import type { StudentRecord } from '../people/records/records.ts';
 import { worksheetScore } from './worksheet-score.ts';
 import type { HomeworkState } from './types.ts';
@@ -27,10 +26,8 @@ export interface CountedHomework {
 
 /** The state without the student's late work, and those of their pseudonyms that have work in it. */
 export function workInTime(stored: HomeworkState, assignment: number, record: StudentRecord) {
-  // An unknown device is shown all its work, or it would learn whether there is an extension.
-  const extension = record.isUnknown ? Infinity : extensionOf(record, assignment);
   const state = record.pseudonyms.reduce((now, person) => {
-    const overdue = overdueOf(now, assignment, person, extension);
+    const overdue = overdueFor(now, assignment, record, person);
     return overdue ? withoutOverdueWork(now, assignment, person, overdue) : now;
   }, stored);
   const begun = record.pseudonyms.filter((who) => hasMarksIn(state, { assignment }, who));

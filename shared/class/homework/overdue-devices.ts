@@ -4,7 +4,8 @@ import { NO_WORK, scopeKey, workIn } from '../evidence/evidence.ts';
 import type { AssignmentTerms, Worksheet, WorkTerms, Overdue } from './homework.ts';
 import type { Person } from '../base/people.ts';
 import { assignmentIn } from './assignments.ts';
-import { isOpenForStudent } from './deadlines.ts';
+import type { StudentRecord } from '../people/records/records.ts';
+import { extensionOf, isOpenForStudent } from './deadlines.ts';
 import type { HomeworkState, HomeworkEvent } from './types.ts';
 
 /** What a person had done in time. Undefined if all their work counts. */
@@ -16,6 +17,16 @@ export function overdueOf(
 ): Overdue | undefined {
   const overdue = state.overdue?.get(assignment)?.get(person);
   return overdue && overdue.at >= extension ? overdue : undefined;
+}
+
+/** The same, given the student's extension. An unknown device is shown all its work, or it would learn whether there is one. */
+export function overdueFor(
+  state: HomeworkState,
+  assignment: number,
+  record: StudentRecord,
+  person: Person,
+): Overdue | undefined {
+  return overdueOf(state, assignment, person, record.isUnknown ? Infinity : extensionOf(record, assignment));
 }
 
 /** The events that must precede a person's work at this time. */

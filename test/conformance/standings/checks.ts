@@ -4,6 +4,7 @@ import { expect } from 'vitest';
 import { fetchDetailColumns } from '#client/class/marks/exports/column-details.ts';
 import { gradeFile } from '#client/class/marks/exports/grade-files.ts';
 import { columnTraits } from '#shared/class/marks/gradebook.ts';
+import { columnSpread } from '#shared/class/marks/spread.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { accepted } from '../../support/term-class.ts';
 import { expectedAfter, type Expected, type History, type Learner } from './model.ts';
@@ -98,6 +99,7 @@ export class Checks {
       const { standings } = await server.request('standings', { scope });
       const { marks } = await server.request('marks', { scope });
       const lines = await this.#exported(column);
+      expectMean(this.#book, column, lines);
       for (const [i, row] of this.#book.rows.entries()) {
         const expected = this.#expected(row, week);
         const where = `${row.name} in ${column.id}`;
@@ -131,7 +133,7 @@ export class Checks {
     const whole = learnerOf(this.#term, row);
     const own = view.proven ? whole : { pseudonyms: whole.pseudonyms.filter((who) => device.pseudonyms.has(who)) };
     const sealed = gradebook.columns.filter((column) => column.sealed).map(({ id }) => id);
-    const expectedIn = (week: number): ByConcept => expectedAfter(this.#history, { ...own, sealed }, week);
+    const expectedIn = (week: number): ByConcept => expectedAfter(this.#history, { ...own, sealed, seesLateWork: view.provisional }, week);
     const where = `${device.name}’s phone ${view.student}${view.proven ? ', with proof' : ''}`;
 
     const expected = expectedIn(this.#lastWeek);
@@ -155,6 +157,18 @@ export class Checks {
   }
 }
 
+/** The mean counts the exported grades, apart from the zeros for missing work. */
+function expectMean(book, column, lines: readonly Record<string, string>[]): void {
+  const grades = lines.filter(({ grade, status }) => grade !== '' && status !== 'missing').map(({ grade }) => Number(grade));
+  const countOf = (wanted: string): number => lines.filter(({ status }) => status === wanted).length;
+  expect(columnSpread(book, book.columns.indexOf(column), book.gradeBy, book.rows), column.id).toMatchObject({
+    count: grades.length,
+    mean: grades.length === 0 ? null : Math.round(grades.reduce((sum, grade) => sum + grade) / grades.length),
+    missing: countOf('missing'),
+    pending: countOf('pending'),
+  });
+}
+
 function expectLine(line: Record<string, string>, expected: ByConcept, where: string): void {
   expect(line.weakest, where).toBe(needsOf(expected).join(' '));
   const exported = Object.entries(line).filter(
@@ -163,6 +177,7 @@ function expectLine(line: Record<string, string>, expected: ByConcept, where: st
   expect(Object.fromEntries(exported.map(([name, cell]) => [name.split('_')[0], cell])), where).toEqual(
     mapValues(expected, ({ standing }) => standing),
   );
+  if (line.state === 'unassigned') return;
   for (const [concept, { outcomes }] of Object.entries(expected).filter(([one]) => one in line)) {
     const share = Math.round((100 * outcomes.filter(Boolean).length) / outcomes.length);
     expect(line[concept], `${where}, ${concept}`).toBe(outcomes.length === 0 ? '' : String(share));

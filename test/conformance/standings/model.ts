@@ -25,6 +25,9 @@ export interface Homework {
   readonly inARow?: number;
   /** When each pseudonym began it. */
   readonly began: Map<string, number>;
+  readonly until: number;
+  /** How many answers each pseudonym gave by then. Only an unknown device can go on afterwards. */
+  readonly inTime: Map<string, number>;
 }
 
 export interface History {
@@ -42,6 +45,8 @@ export interface Learner {
   readonly passedOver?: Readonly<Record<string, readonly { readonly who: string; readonly isKnown: boolean }[]>>;
   /** The columns in which the instructor's questions are sealed. */
   readonly sealed?: readonly string[];
+  /** An unknown device isn't told that its work came too late. */
+  readonly seesLateWork?: boolean;
 }
 
 type Side = 'grant' | 'refuse' | 'adopt';
@@ -103,10 +108,15 @@ function workIn(history: History, learner: Learner, scope: Observed['scope']): O
     return one.concept !== null && !(one.source.kind === 'own' && learner.sealed?.includes(column));
   };
   const there = history.evidence.filter(
-    (one) => one.scope.meeting === scope.meeting && one.scope.assignment === scope.assignment && counts(one),
+    (one) => one.scope.meeting === scope.meeting && one.scope.assignment === scope.assignment,
   );
-  const ownLast = there.toSorted((a, b) => Number(a.source.kind === 'own') - Number(b.source.kind === 'own'));
-  return learner.pseudonyms.map((who) => ownLast.filter((one) => one.who === who)).filter(({ length }) => length > 0);
+  const devices = learner.pseudonyms.map((who) => {
+    const isLimited = scope.assignment !== undefined && !learner.seesLateWork;
+    const inTime = isLimited ? (history.homework[scope.assignment - 1].inTime.get(who) ?? 0) : Infinity;
+    const own = there.filter((one) => one.who === who).slice(0, inTime);
+    return own.filter(counts).toSorted((a, b) => Number(a.source.kind === 'own') - Number(b.source.kind === 'own'));
+  });
+  return devices.filter(({ length }) => length > 0);
 }
 
 function masteredIn(work: readonly Observed[], inARow: number): string[] {

@@ -127,7 +127,7 @@ export async function assign(term: Term): Promise<number> {
   const week = term.chance(40) ? Math.max(1, meetings.length - dice.below(2)) : undefined;
   const until = server.now + (dice.pick([1, 5, 20]) + 0.5) * DAY;
   await server.teach({ type: 'assign', task, title: null, until, meeting: meetings[week - 1]?.key });
-  term.homework.push({ week, inARow: task.inARow, began: new Map() });
+  term.homework.push({ week, inARow: task.inARow, began: new Map(), until, inTime: new Map() });
   if (task.kind === 'own') term.keys.set(`homework_${term.homework.length}`, ['a', 'a', 'a']);
   return NO_WEEK;
 }
@@ -147,8 +147,10 @@ export async function doHomework(term: Term): Promise<number> {
       const quiz = (await line.ask('worksheet', { ...request, token: begun.token, command })).worksheet?.quiz;
       // A question's id has the pseudonym that it was put to, as in `homework-1-p1-1`.
       const [who] = /\bp\d+\b/.exec(quiz?.current?.id ?? '') ?? [];
-      if (who !== undefined) homework.began.getOrInsert(who, server.now);
-      if (who !== undefined) device.pseudonyms.add(who);
+      if (who === undefined) return quiz;
+      homework.began.getOrInsert(who, server.now);
+      device.pseudonyms.add(who);
+      if (server.now < homework.until) homework.inTime.set(who, quiz.answered);
       return quiz;
     });
   }

@@ -8,6 +8,7 @@ import { masteredIn, masteryOf } from '../../evidence/mastery.ts';
 import type { Stage } from '../../evidence/standing.ts';
 import { assignmentIn } from '../../homework/assignments.ts';
 import { contentsOf, ownTask, requiredStreakOf } from '../../homework/homework.ts';
+import { overdueFor } from '../../homework/overdue-devices.ts';
 import { partIn, type StudentRecord } from '../../people/records/records.ts';
 import { markedByCurrentKeys } from '../keys/answer-keys.ts';
 import type { MarksState } from '../types.ts';
@@ -31,6 +32,8 @@ export interface PieceOfWork {
   readonly who: string;
   /** Another of the student's devices has the exit ticket that counts. */
   readonly skipsTicket: boolean;
+  /** How many of its answers were in time, if an unknown device went on after the deadline. */
+  readonly inTime?: number | undefined;
 }
 
 /** In the order of time: homework comes after the meeting, unless the student began its worksheet before their sitting. */
@@ -54,7 +57,10 @@ function piecesIn(
   const pieces = storedScopes.flatMap((stored) => {
     const key = scopeKey(stored);
     const hasWork = (who: string) => state.trails?.get(key)?.has(who) || state.portfolio.get(key)?.has(who);
-    return record.pseudonyms.filter(hasWork).map((who) => ({ scope, stored, who, skipsTicket: false }));
+    return record.pseudonyms
+      .filter(hasWork)
+      .map((who) => ({ scope, stored, who, skipsTicket: false, inTime: answersInTime(state, stored, record, who) }))
+      .filter(({ inTime }) => inTime !== 0);
   });
   const tries = pieces.length < 2 ? [] : record.pseudonyms.filter((who) => hasTry(state, scope, who));
   if (tries.length < 2) return pieces;
@@ -63,6 +69,10 @@ function piecesIn(
     if (piece.who === counted || !tries.includes(piece.who)) return piece;
     return 'meeting' in scope && !partIn(record, piece.who)?.unknown ? { ...piece, skipsTicket: true } : [];
   });
+}
+
+function answersInTime(state: MarksState, scope: Scope, record: StudentRecord, who: string): number | undefined {
+  return 'assignment' in scope ? overdueFor(state, scope.assignment, record, who)?.answers : undefined;
 }
 
 function beganAt(state: MarksState, { stored, who }: PieceOfWork): number | null | undefined {
@@ -85,10 +95,10 @@ export function stagesOf(viewed: ClassInView, week: Week, record: StudentRecord)
 /** The answers to an instructor's questions come last, so that shelving, which sets them apart, changes nothing. */
 function attemptsOf(
   { protocols, state, sealed }: ClassInView,
-  { stored, who, skipsTicket }: PieceOfWork,
+  { stored, who, skipsTicket, inTime }: PieceOfWork,
 ): readonly AttemptsByConcept[] {
   const key = scopeKey(stored);
-  const { evidence } = state.portfolio.get(key)?.get(who) ?? NO_WORK;
+  const evidence = (state.portfolio.get(key)?.get(who) ?? NO_WORK).evidence.slice(0, inTime);
   const { trails = {}, own = [] } = state.trails?.get(key)?.get(who) ?? {};
   const ownAnswers = [...markedByCurrentKeys(state, stored, own), ...evidence.filter(isOwnAnswer)];
   const loaded = [...evidence.filter((one) => !isOwnAnswer(one)), ...(sealed?.includes(key) ? [] : ownAnswers)];
@@ -101,7 +111,7 @@ function withoutTicket(attempts: AttemptsByConcept): AttemptsByConcept {
   return new Map(rest.filter(([, all]) => all.length > 0));
 }
 
-function masteredBy(state: MarksState, { stored, who }: PieceOfWork): readonly Concept[] {
+function masteredBy(state: MarksState, { stored, who, inTime }: PieceOfWork): readonly Concept[] {
   if ('meeting' in stored) return [];
   const assignment = assignmentIn(state, stored.assignment);
   const sheet = state.worksheets.get(stored.assignment)?.get(who);
@@ -111,5 +121,5 @@ function masteredBy(state: MarksState, { stored, who }: PieceOfWork): readonly C
   const { concepts } = contentsOf(ownTask(assignment.task, sheet.concepts));
   const { evidence, shelved } = workIn(state.portfolio, stored).get(who) ?? NO_WORK;
   // Such homework is shelved only once all its concepts are mastered.
-  return shelved ? concepts : masteredIn(masteryOf(concepts, inARow, evidence));
+  return shelved ? concepts : masteredIn(masteryOf(concepts, inARow, evidence.slice(0, inTime)));
 }

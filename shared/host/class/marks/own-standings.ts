@@ -7,8 +7,8 @@ import { sealedScopes, standingsOfStudent, type WeekInView } from '#shared/class
 import { weekOf, weeksIn } from '#shared/class/marks/standings/weeks.ts';
 import type { StudentRecord } from '#shared/class/people/records/records.ts';
 import type { Concept } from '#shared/learning/questions/concepts.ts';
-import { evidenceViews, mistakeAmong, type EvidenceView, type OwnStandingsView } from '#shared/wire/marks-view.ts';
-import { loadWeek, type Loading } from './standings.ts';
+import { mistakeAmong, type EvidenceView, type OwnStandingsView } from '#shared/wire/marks-view.ts';
+import { evidenceOfPiece, loadWeek, type Loading } from './standings.ts';
 
 interface TimedLoading extends Loading {
   /** Milliseconds since 1970. */
@@ -42,13 +42,12 @@ async function unsealedEvidence(
   const week = weeksIn(viewed.state).find(({ meeting }) => meeting === weekOf(viewed.state, scope));
   const pieces = week ? piecesOfWork(viewed, week, own).filter((one) => scopeKey(one.scope) === scopeKey(scope)) : [];
   const evidence: EvidenceView[] = [];
-  for (const { stored, who, skipsTicket } of pieces) {
-    const state = await classroom.archive.recall(stored, who);
+  for (const piece of pieces) {
+    const state = await classroom.archive.recall(piece.stored, piece.who);
     // The work may have been sealed during the wait.
-    const isSealed = sealedScopes(state, classroom.personalData.register, classroom.now()).includes(scopeKey(stored));
-    const isShown = ({ source, graded }: EvidenceView): boolean =>
-      !(isSealed && 'own' in source) && !(skipsTicket && graded);
-    evidence.push(...evidenceViews(classroom.protocols, state, stored, who).filter(isShown));
+    const sealed = sealedScopes(state, classroom.personalData.register, classroom.now());
+    const isShown = ({ source }: EvidenceView): boolean => !('own' in source && sealed.includes(scopeKey(piece.stored)));
+    evidence.push(...evidenceOfPiece(classroom.protocols, state, piece).filter(isShown));
   }
   return evidence;
 }

@@ -3,7 +3,7 @@ import type { Scope } from '#shared/class/base/activities.ts';
 import type { ClassProtocols } from '#shared/class/base/protocol.ts';
 import { scopeKey } from '#shared/class/evidence/evidence.ts';
 import type { Stage } from '#shared/class/evidence/standing.ts';
-import { piecesOfWork, stagesOf } from '#shared/class/marks/standings/student-stages.ts';
+import { piecesOfWork, stagesOf, type PieceOfWork } from '#shared/class/marks/standings/student-stages.ts';
 import {
   latestWeek,
   standingsOfStudent,
@@ -13,7 +13,7 @@ import {
 import { weekOf, weeksIn } from '#shared/class/marks/standings/weeks.ts';
 import type { MarksState } from '#shared/class/marks/types.ts';
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
-import { evidenceViews, type StudentWorkView } from '#shared/wire/marks-view.ts';
+import { evidenceViews, type EvidenceView, type StudentWorkView } from '#shared/wire/marks-view.ts';
 import type { Clock } from '../../base/clock.ts';
 import { inSteps } from '../../base/time-slicing.ts';
 import type { Shelves } from '../base/log.ts';
@@ -54,15 +54,16 @@ export async function studentWorkView(
   const weeks = weeksIn(viewed.state).filter(({ meeting }) => meeting <= viewed.week);
   const work = new Map<string, StudentWorkView['work'][number]>();
   for (const week of weeks) {
-    for (const { scope, stored, who, skipsTicket } of piecesOfWork(viewed, week, record)) {
+    for (const piece of piecesOfWork(viewed, week, record)) {
+      const { scope, stored } = piece;
       const key = scopeKey(scope);
       const isWanted = (concept: string | null): boolean => {
         const missedIn = standings[concept ?? '']?.missedIn;
         return week.meeting === viewed.week || (missedIn !== undefined && scopeKey(missedIn) === key);
       };
       if (![null, ...Object.keys(standings)].some(isWanted)) continue;
-      const evidence = evidenceViews(protocols, await archive.recall(stored), stored, who).filter(
-        ({ concept, outcome, graded }) => isWanted(concept) && outcome !== 'unanswered' && !(skipsTicket && graded),
+      const evidence = evidenceOfPiece(protocols, await archive.recall(stored), piece).filter(({ concept }) =>
+        isWanted(concept),
       );
       if (evidence.length > 0) work.set(key, { scope, evidence: [...(work.get(key)?.evidence ?? []), ...evidence] });
     }
@@ -72,6 +73,17 @@ export async function studentWorkView(
     outcomes: outcomesIn(stagesOf(viewed, week, record)),
   }));
   return { week: viewed.week, standings, work: [...work.values()], history };
+}
+
+/** The moves and answers in a piece of work that count. `state` must include its shelf. */
+export function evidenceOfPiece(
+  protocols: ClassProtocols,
+  state: MarksState,
+  { stored, who, skipsTicket, inTime }: PieceOfWork,
+): readonly EvidenceView[] {
+  return evidenceViews(protocols, state, stored, who)
+    .slice(0, inTime)
+    .filter(({ outcome, graded }) => outcome !== 'unanswered' && !(skipsTicket && graded));
 }
 
 function outcomesIn(stages: readonly Stage[]): StudentWorkView['history'][number]['outcomes'] {
