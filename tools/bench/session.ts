@@ -9,12 +9,12 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import { chromium } from '@playwright/test';
-import { io } from 'socket.io-client';
 import { databaseFileIn } from '#server/store/open-data-folder.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { digestsStream } from '#shared/host/base/stream-names.ts';
 import { buildIfStale } from '../build.ts';
 import { chromiumPath } from '../chromium.ts';
+import { probe } from './support/probe.ts';
 import { startCheckout } from './support/server-process.ts';
 import { SimulatedTerm } from './support/simulated-term.ts';
 import { report, type Targets } from './support/targets.ts';
@@ -30,8 +30,6 @@ const TARGETS: Targets = {
 
 const SIZES = [24, Number(process.argv[2] ?? 400)];
 const OPENINGS = 3;
-/** Milliseconds between two requests of the other client. */
-const PROBE_MS = 25;
 
 interface Taught {
   readonly folder: string;
@@ -65,28 +63,6 @@ async function teach(students: number): Promise<Taught> {
   return { folder, ...term.credential, played };
 }
 
-/** Sends small requests until the result is called, which gives the longest that one of them took. */
-async function probe(origin: string, version: number, { code, token }: Taught): Promise<() => Promise<number>> {
-  const socket = io(origin, { auth: { version }, transports: ['websocket'], forceNew: true });
-  await socket.emitWithAck('enterClass', { code, token });
-  const state = { isOn: true, longest: 0 };
-  async function ask(): Promise<void> {
-    while (state.isOn) {
-      const sent = performance.now();
-      await socket.emitWithAck('lesson', { lesson: 'none' });
-      state.longest = Math.max(state.longest, performance.now() - sent);
-      await setTimeout(PROBE_MS);
-    }
-  }
-  const asking = ask();
-  return async () => {
-    state.isOn = false;
-    await asking;
-    socket.disconnect();
-    return state.longest;
-  };
-}
-
 async function open(taught: Taught): Promise<Opening> {
   const { folder, code, token } = taught;
   const { server, version } = await startCheckout('.', { DATA: folder });
@@ -103,7 +79,7 @@ async function open(taught: Taught): Promise<Opening> {
   await link.waitFor();
   await setTimeout(2000);
 
-  const stopProbing = await probe(origin, version, taught);
+  const stopProbing = await probe(origin, version, { code, token });
   const before = { bytes: traffic.bytes, cpu: server.cpu(), at: performance.now() };
   await link.dispatchEvent('click');
   await page.waitForFunction(`document.querySelector('.bar') && document.querySelector('.stage .space-time')`);

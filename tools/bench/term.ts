@@ -1,23 +1,31 @@
 /**
  * npm run --silent bench -- term [STUDENTS] [WEEKS]
  *
- * Takes a simulated class through a term under the default limits, and measures what it costs to open a class and to
- * keep its dashboard up to date. Prints tables, then one line of JSON.
+ * Takes a simulated class through a term under the default limits, and measures what it costs to open a class, to keep its
+ * dashboard up to date, and to open the dashboard's weekly tabs at the end. Prints tables, then one line of JSON.
  *
  * Each meeting has ten new pictures of 480 kB, and is held for each of four sections. The server restarts in between, and the
  * benchmark fails unless every student ends with all of their marks. Each time to open is the best of eleven.
  */
 import { MessageCompression } from '#server/socket/message-compression.ts';
+import { databaseFileIn } from '#server/store/open-data-folder.ts';
+import { sqliteStore } from '#server/store/sqlite-store.ts';
+import type { ServerStore } from '#shared/host/base/store.ts';
 import type { FrozenClass } from './support/frozen-class.ts';
 import type { Message } from './support/in-process-server.ts';
 import { SimulatedTerm } from './support/simulated-term.ts';
 import { report, type Targets } from './support/targets.ts';
+import { temporaryFolders } from './support/temporary-folders.ts';
+import { measureTabs } from './support/weekly-tabs.ts';
 
 const TARGETS: Targets = {
   refused: { most: 0, about: 'Refused requests, apart from races such as a move just after dawn.' },
   openByStudents: { most: 12, about: 'CPU time to open a class of 300, relative to one of 30.' },
   openByMeetings: { most: 2, about: 'The same after the last meeting, relative to after the first.' },
   dashboardMB: { most: 4, about: 'Compressed data sent to the dashboard in a meeting of 200.' },
+  'tabs.*.coldMs': { most: 1000, about: 'Until Meetings, Students and Marks have their data, just after the class was loaded.' },
+  'tabs.*.sentKB': { most: 500, about: 'The data that each of them receives, as it is sent.' },
+  'tabs.*.waitMs': { most: 100, about: 'The longest that another client’s request waits meanwhile, as a move would.' },
 };
 
 const STUDENTS = Number(process.argv[2] ?? 400);
@@ -51,8 +59,8 @@ const rounded = (number: number): number => Number(number.toFixed(2));
 const sum = (numbers: Iterable<number>): number => [...numbers].reduce((all, one) => all + one, 0);
 const megabytes = (bytes: number): number => rounded(bytes / 1e6);
 
-async function teachWeeks(students: number, weeks: number, sections = 1) {
-  const term = new SimulatedTerm(students, 'coarse', sections);
+async function teachWeeks(students: number, weeks: number, sections = 1, store?: ServerStore) {
+  const term = new SimulatedTerm(students, 'coarse', sections, store);
   const frozen: Week[] = [];
   await term.open();
   for (let week = 1; week <= weeks; week += 1) {
@@ -138,9 +146,15 @@ console.table(
 const large = (await teachWeeks(scaled(300), 1)).last;
 const small = (await teachWeeks(scaled(30), 1)).last;
 const openByStudents = await compareOpenings('by students', large, small);
-const { term, first, last } = await teachWeeks(STUDENTS, WEEKS, SECTIONS);
+const folder = temporaryFolders('bench-term-')();
+const store = sqliteStore(databaseFileIn(folder));
+const { term, first, last } = await teachWeeks(STUDENTS, WEEKS, SECTIONS, store);
 const full = await fullRows(term);
 const openByMeetings = await compareOpenings('by meetings', last, first);
+await term.server.host.stop();
+await store.close();
+const tabs = await measureTabs(folder, term.credential);
+console.table(tabs);
 const { refusals } = term.server;
 if (refusals.size > 0) console.table(Object.fromEntries(refusals));
 const races = sum(RACES.map((race) => refusals.get(race) ?? 0));
@@ -154,6 +168,7 @@ report(
     races,
     openByStudents,
     openByMeetings,
+    tabs,
     dashboardMB: megabytes(sum([...received.values()].map(({ sent }) => sent))),
     dashboardJsonMB: megabytes(sum([...received.values()].map(({ json }) => json))),
     classJsonMB: megabytes(sum(['enterClass', 'class'].map((kind) => received.get(kind)?.json ?? 0))),
