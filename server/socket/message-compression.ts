@@ -19,10 +19,10 @@ const TAIL = Buffer.from([0, 0, 255, 255]);
 const OPTIONS = { finishFlush: constants.Z_SYNC_FLUSH, chunkSize: 1024, memLevel: 5 };
 
 /**
- * Matches the messages that may be compressed: frames, and the response to `enter`, which holds only what frames do. Any
- * other response may hold a secret beside text that others chose, and its compressed size would leak it.
+ * Matches the messages that may be compressed: frames, the response to `enter`, which holds only what frames do, and the tables
+ * of a whole class. Any other response may hold a token or a link beside text that others chose, and its compressed size would leak it.
  */
-const COMPRESSIBLE = /^42|^43\d+\[\{"ok":true,"room":\{/;
+const COMPRESSIBLE = /^42|^43\d+\[\{"ok":true,"(room|gradebook|records|week|weeks)":/;
 
 export class MessageCompression {
   readonly #negotiated: DeflateParams;

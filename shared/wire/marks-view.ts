@@ -144,22 +144,26 @@ export function mistakeAmong(
   );
 }
 
+/** Each question has to be generated, so `isWanted` picks the evidence beforehand. */
 export function evidenceViews(
   protocols: QuestionSources,
   state: MarksState,
   scope: Scope,
   who: string,
+  isWanted: (one: Evidence, index: number) => boolean = () => true,
 ): readonly EvidenceView[] {
   const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
   const isTicketOnly = 'meeting' in scope && isGradedByTicket(state, scope.meeting);
-  return withHeld(work.evidence).map((one) => ({
-    concept: one.concept,
-    outcome: attemptOutcomeOf(one),
-    graded: isTicketOnly ? one.ticket === true : one.ungraded !== true,
-    ...(one.routine && { routine: true }),
-    misconception: one.misconception ?? null,
-    source: sourceView(protocols, one, state, scope),
-  }));
+  return withHeld(work.evidence)
+    .filter(isWanted)
+    .map((one) => ({
+      concept: one.concept,
+      outcome: attemptOutcomeOf(one),
+      graded: isTicketOnly ? one.ticket === true : one.ungraded !== true,
+      ...(one.routine && { routine: true }),
+      misconception: one.misconception ?? null,
+      source: sourceView(protocols, one, state, scope),
+    }));
 }
 
 /** Release 0.9.0 stored no `held` in a move's evidence on the rules that it kept. Other evidence of that move may have it. */

@@ -23,7 +23,10 @@ const TARGETS: Targets = {
   openByStudents: { most: 12, about: 'CPU time to open a class of 300, relative to one of 30.' },
   openByMeetings: { most: 2, about: 'The same after the last meeting, relative to after the first.' },
   dashboardMB: { most: 4, about: 'Compressed data sent to the dashboard in a meeting of 200.' },
-  'tabs.*.coldMs': { most: 1000, about: 'Until Meetings, Students and Marks have their data, just after the class was loaded.' },
+  'tabs.*.coldMs': {
+    most: 1000,
+    about: 'Until Meetings, Students and Marks have their data, just after the class was loaded.',
+  },
   'tabs.*.sentKB': { most: 500, about: 'The data that each of them receives, as it is sent.' },
   'tabs.*.waitMs': { most: 100, about: 'The longest that another client’s request waits meanwhile, as a move would.' },
 };

@@ -1,10 +1,9 @@
 import type { Outlined } from '../../engine/game/outline.ts';
-import { quizId, workIn } from '../evidence/evidence.ts';
+import { quizId } from '../evidence/evidence.ts';
 import type { Scope } from '../base/activities.ts';
 import { contentsOf, ownTask } from '../homework/homework.ts';
 import type { Marks, SchemeField } from '../evidence/mark-pair.ts';
 import { assignmentIn, assignmentScheme } from '../homework/assignments.ts';
-import { worksheetsAt } from '../homework/attempts.ts';
 import { sittingScheme } from '../meetings/sittings.ts';
 import type { MarkSum } from '../evidence/mark-sums.ts';
 import { attemptsSum, marksOf } from '../evidence/work-marks.ts';
@@ -13,12 +12,6 @@ import { markedWork } from '../meetings/participation/turnout.ts';
 import { meetingSums, meetingMarks } from '../meetings/sitting-marks.ts';
 import { worksheetScore, scoreWithSums, masteryIn } from '../homework/worksheet-score.ts';
 import type { MarksState } from './types.ts';
-
-export function marksInScope(protocols: Outlined, state: MarksState, scope: Scope): Readonly<Record<string, Marks>> {
-  const sheets = 'assignment' in scope ? worksheetsAt(state, scope.assignment) : [];
-  const everyone = new Set([...sheets.map(({ person }) => person), ...workIn(state.portfolio, scope).keys()]);
-  return Object.fromEntries([...everyone].map((who) => [who, studentMarksIn(protocols, state, scope, who)]));
-}
 
 /** The marking scheme of a sitting or an assignment, as a field to pass on. */
 export function schemeOf(state: MarksState, scope: Scope): SchemeField {

@@ -19,12 +19,19 @@ import { hasLegacyGrades } from '../meetings/rooms/games.ts';
 import { hasFinalTicket, sittingOf } from '../meetings/sittings.ts';
 import { deletionRequests } from '../people/students.ts';
 import type { Adjustment } from '../people/records/adjustments.ts';
-import { recordsIn, recordViews, type NameOf, type Register, type StudentRecord } from '../people/records/records.ts';
+import {
+  recordsIn,
+  recordViews,
+  type NameOf,
+  type RecordView,
+  type Register,
+  type StudentRecord,
+} from '../people/records/records.ts';
 import type { Gradebook, GradebookColumn, GradebookRow, HomeworkColumn, MeetingColumn } from './gradebook.ts';
 import { homeworkColumnId, meetingColumnId } from '../base/columns.ts';
 import { isAwaited, isSealed, sealingAssignment } from '../homework/awaited-work.ts';
 import type { MarkSum } from '../evidence/mark-sums.ts';
-import { marksInScope, studentMarksIn } from './scope-marks.ts';
+import { studentMarksIn } from './scope-marks.ts';
 import { isTicketSealed } from './keys/sealed-tickets.ts';
 import { sectionOf, sectionsIn, withSection } from '../people/sections.ts';
 import { pointsOf } from './uploaded-marks.ts';
@@ -59,7 +66,13 @@ interface Names {
   readonly of: NameOf;
 }
 
-/** With `own`, which is what a device may see, it has just that row, and leaves out the homework that the student wasn't given. */
+/** A gradebook whose rows have yet to be filled, since a large class's take too long for one turn. */
+export interface UnfilledGradebook extends Omit<Gradebook, 'rows'> {
+  readonly students: readonly RecordView[];
+  readonly rowOf: (student: RecordView) => GradebookRow;
+}
+
+/** With `own`, which is what a device may see, it has just that student, and leaves out the homework that they weren't given. */
 export function gradebookOf(
   protocols: Outlined,
   state: MarksState,
@@ -67,7 +80,7 @@ export function gradebookOf(
   names: Names,
   now: number,
   own?: StudentRecord,
-): Gradebook {
+): UnfilledGradebook {
   const { register } = names;
   const records = recordsIn(register);
   const sittings = heldSittings(protocols, state);
@@ -100,12 +113,12 @@ export function gradebookOf(
     return views.length === 0 ? {} : { conflicts: Object.fromEntries(views) };
   };
   const shown = new Map((own ? [own] : records).map((record) => [record.id, record]));
-  const rows = recordViews(register, names.of, deletionRequests(state)).flatMap((view) => {
+  const rowOf = (view: RecordView): GradebookRow => {
     const record = shown.get(view.record);
-    if (record === undefined) return [];
+    if (record === undefined) throw new RangeError(`The gradebook has no student ${view.record}`);
     const cells = { ...cellsOf(record, columns), ...attendanceOf(record), ...conflictsField(record) };
-    return [{ ...withSection(state, register, view), ...cells }];
-  });
+    return { ...withSection(state, register, view), ...cells };
+  };
   const isUnmarked = ({ heading, marksOf, isRequired, isPending }: Column): boolean =>
     records.every(
       (one) => overridden(marksOf(one), one.adjustments[heading.id]) === null && (!isRequired || isPending(one, null)),
@@ -123,7 +136,8 @@ export function gradebookOf(
       ...(state.gradebook.leftOut.includes(column.heading.id) && { leftOut: true }),
       ...(isUnmarked(column) && { unmarked: true }),
     })),
-    rows,
+    students: recordViews(register, names.of, deletionRequests(state)).filter(({ record }) => shown.has(record)),
+    rowOf,
     gradeBy: state.gradebook.gradeBy,
     staleIn: deadlines.length === 0 ? null : Math.min(...deadlines) - now,
   };
@@ -328,7 +342,7 @@ function homeworkColumns(
 }
 
 /** Caches homework marks. Every student can request their own term's marks, and most homework is unchanged between requests. */
-const HOMEWORK = memo<SittingResult['marks']>();
+const HOMEWORK = memo<Map<string, MarkPair>>();
 
 function homeworkMarks(
   protocols: Outlined,
@@ -339,12 +353,18 @@ function homeworkMarks(
 ): Column['marksOf'] {
   const scope = { assignment: number };
   const inputs = [assignment, state.portfolio.get(scopeKey(scope)), state.worksheets.get(number)] as const;
-  const all = HOMEWORK(inputs, () => marksInScope(protocols, state, scope));
+  const known = HOMEWORK(inputs, () => new Map());
+  const marksIn = (counted: MarksState, who: string): MarkPair => {
+    const { participation, understanding } = studentMarksIn(protocols, counted, scope, who);
+    return { participation, understanding };
+  };
   return (record) => {
     const { who, state: pooled } = workOf(record);
     if (who === undefined) return null;
-    const own = pooled === state ? all[who] : studentMarksIn(protocols, pooled, scope, who);
-    return own === undefined ? null : { participation: own.participation, understanding: own.understanding };
+    if (pooled !== state) return marksIn(pooled, who);
+    const marks = known.get(who) ?? marksIn(state, who);
+    known.set(who, marks);
+    return marks;
   };
 }
 

@@ -43,7 +43,7 @@ export function conceptOfRule(protocols: Outlined, rule: RuleId, answered = ''):
 
 /** Undefined for a concept that no habit gets partly right. */
 export function sidesOf(protocols: Outlined, concept: Concept): Sides | undefined {
-  return syllabuses(protocols).find(({ sides }) => sides?.needed[concept])?.sides;
+  return protocols.find(({ outline }) => outline.syllabus?.sides?.needed[concept])?.outline.syllabus?.sides;
 }
 
 export const conceptOfMisconception = (protocols: Outlined, misconception: Misconception): Concept =>

@@ -133,7 +133,8 @@ export class Checks {
     const whole = learnerOf(this.#term, row);
     const own = view.proven ? whole : { pseudonyms: whole.pseudonyms.filter((who) => device.pseudonyms.has(who)) };
     const sealed = gradebook.columns.filter((column) => column.sealed).map(({ id }) => id);
-    const expectedIn = (week: number): ByConcept => expectedAfter(this.#history, { ...own, sealed, seesLateWork: view.provisional }, week);
+    const expectedIn = (week: number): ByConcept =>
+      expectedAfter(this.#history, { ...own, sealed, seesLateWork: view.provisional }, week);
     const where = `${device.name}’s phone ${view.student}${view.proven ? ', with proof' : ''}`;
 
     const expected = expectedIn(this.#lastWeek);
@@ -159,7 +160,9 @@ export class Checks {
 
 /** The mean counts the exported grades, apart from the zeros for missing work. */
 function expectMean(book, column, lines: readonly Record<string, string>[]): void {
-  const grades = lines.filter(({ grade, status }) => grade !== '' && status !== 'missing').map(({ grade }) => Number(grade));
+  const grades = lines
+    .filter(({ grade, status }) => grade !== '' && status !== 'missing')
+    .map(({ grade }) => Number(grade));
   const countOf = (wanted: string): number => lines.filter(({ status }) => status === wanted).length;
   expect(columnSpread(book, book.columns.indexOf(column), book.gradeBy, book.rows), column.id).toMatchObject({
     count: grades.length,

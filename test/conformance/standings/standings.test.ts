@@ -49,7 +49,9 @@ test.each(seedsFrom(1, 40))(
       }
       server.hangUp();
     }
-    const shelves = await Promise.all([1, 2].map((meeting) => server.store.names(shelfStream(server.code, `meeting ${meeting}`))));
+    const shelves = await Promise.all(
+      [1, 2].map((meeting) => server.store.names(shelfStream(server.code, `meeting ${meeting}`))),
+    );
     expect(shelves.some(({ size }) => size > 0)).toBe(true);
   },
 );

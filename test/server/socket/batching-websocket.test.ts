@@ -48,6 +48,7 @@ test.each([
   ['?compress=1', '42', true],
   ['?compress=1', '43', false],
   ['?compress=1', '437[{"ok":true,"room":{', true],
+  ['?compress=1', '437[{"ok":true,"gradebook":{', true],
   ['?compress=1', '437[{"ok":true,"links":[', false],
   ['', '42', false],
 ])('with the query "%s", messages that begin with %s are compressed: %s', async (query, type, isCompressed) => {

@@ -166,7 +166,16 @@ function detailSheet(book: Gradebook, rows: readonly GradebookRow[], index: numb
   const blank = Object.fromEntries(details.columns.map((column) => [column, '']));
   const isUnassigned = ({ unassigned = [] }: GradebookRow) => unassigned.includes(book.columns[index]?.id ?? '');
   return csvText<string>(
-    ['name', 'id', 'email', 'grade', ...details.columns, ...REMARKS, ...sectionColumn(book), ...details.standings.columns],
+    [
+      'name',
+      'id',
+      'email',
+      'grade',
+      ...details.columns,
+      ...REMARKS,
+      ...sectionColumn(book),
+      ...details.standings.columns,
+    ],
     rows.map((row) => ({
       ...studentCells(row),
       ...(isUnassigned(row) ? { ...blank, username: row.username ?? '', state: 'unassigned' } : details.cellsOf(row)),

@@ -14,10 +14,11 @@ import { ownStandingsView } from '#shared/host/class/marks/own-standings.ts';
 import { loadWeek, studentWorkView, tallyWeek } from '#shared/host/class/marks/standings.ts';
 import { NO_WORK, workIn } from '#shared/class/evidence/evidence.ts';
 import { homeworkColumnId, meetingColumnId } from '#shared/class/base/columns.ts';
-import type { Gradebook } from '#shared/class/marks/gradebook.ts';
+import { inSteps } from '#shared/host/base/time-slicing.ts';
+import type { GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
 import { isSealed } from '#shared/class/homework/awaited-work.ts';
-import { earlierSumOf, gradebookOf } from '#shared/class/marks/term-marks.ts';
+import { earlierSumOf, gradebookOf, type UnfilledGradebook } from '#shared/class/marks/term-marks.ts';
 import { ownResults } from '#shared/class/meetings/ticket/ticket-contents.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '#shared/class/meetings/rooms/games.ts';
@@ -117,9 +118,12 @@ export const MARKS_HANDLERS = {
     return { ok: true, ...(await studentWorkView(classroom, viewed, record)) };
   }),
 
-  gradebook: asInstructor(async (classroom, _, { sees }) => {
-    const book = await gradebookIn(classroom);
-    return { ok: true, gradebook: { ...book, rows: book.rows.filter(({ record }) => sees(record)) } };
+  gradebook: asInstructor(async (classroom, _, { sees, deps }) => {
+    const { students, rowOf, ...book } = await gradebookIn(classroom);
+    const rows: GradebookRow[] = [];
+    const seen = students.filter(({ record }) => sees(record));
+    await inSteps(seen, deps.clock, (student) => rows.push(rowOf(student)));
+    return { ok: true, gradebook: { ...book, rows } };
   }),
 
   uploads: asInstructor(({ uploads }, { command }, { author }) => uploads.run(command, author)),
@@ -128,7 +132,8 @@ export const MARKS_HANDLERS = {
     if (classroom.state.linksOnly && !device.hasProof) return refused('link-required');
     const { personalData } = classroom;
     const standings = await ownStandingsView(classroom, device.own);
-    const book = await gradebookIn(classroom, device.own);
+    const { students, rowOf, ...headings } = await gradebookIn(classroom, device.own);
+    const book = { ...headings, rows: students.map(rowOf) };
     const gradebook = ownTermOf(personalData.deviceLookup(classroom.state), book, device, personalData.of(student));
     return { ok: true, gradebook, ...standings };
   }),
@@ -258,7 +263,7 @@ async function evidenceOf(
   return { ok: true, ...view, standings, ...(earlierSum && { earlierSum }) };
 }
 
-async function gradebookIn(classroom: Classroom, own?: StudentRecord): Promise<Gradebook> {
+async function gradebookIn(classroom: Classroom, own?: StudentRecord): Promise<UnfilledGradebook> {
   const { marker, attempts, term, personalData } = classroom;
   await marker.catchUp();
   for (const i of classroom.state.assignments.keys()) await attempts.completeOldResults(i + 1);

@@ -3,6 +3,7 @@ import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/base/peop
 import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
 import { hashToken } from '#server/system/random-ids.ts';
+import { tallyRevisitedWeek } from '#shared/host/class/marks/standings.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { LastViews } from '#shared/wire/view-patches.ts';
 import { hashPassphrase } from '#server/system/passphrase-hash.ts';
@@ -41,6 +42,7 @@ export const WHOLE_HANDLERS = {
       classroom.whoHas(hash) ?? (device && (await classroom.admission.bringIn(device))) ?? refused('bad-token');
     if (typeof who !== 'string') return who;
     const mayAttend = device === null || (await classroom.admission.mayAttend(device));
+    if (who === INSTRUCTOR) await tallyRevisitedWeek(classroom, caller.deps.clock);
     return async (respond) => {
       // A client that has disconnected meanwhile must not stay marked as present forever.
       if (!caller.connected || classroom.gone) {

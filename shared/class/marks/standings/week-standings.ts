@@ -140,12 +140,19 @@ export function countsIn(
   return { meeting: viewed.week, students: students.length, concepts };
 }
 
+/** The week that the dashboard's view looks back on, until the next meeting has begun. */
+export function revisitedWeek(protocols: Outlined, state: MarksState): Week | undefined {
+  return state.agenda.since === null && sittingOf(state).meeting > 1
+    ? pastOf(currentWeek(protocols, state))
+    : undefined;
+}
+
 const REVISIT = memo<readonly Concept[]>();
 
 /** What the last meeting and its homework have left to revisit. Empty once this one has begun. */
 export function revisitedConcepts(protocols: Outlined, state: MarksState, register: Register): readonly Concept[] {
-  const { meeting, section } = sittingOf(state);
-  const past = state.agenda.since === null && meeting > 1 ? pastOf(currentWeek(protocols, state)) : undefined;
+  const { section } = sittingOf(state);
+  const past = revisitedWeek(protocols, state);
   if (past === undefined) return [];
   return REVISIT([past, register, state.sections, section], () => {
     const standings = standingsIn({ protocols, state, week: past.meeting }, register, { section });

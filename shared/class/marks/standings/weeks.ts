@@ -72,7 +72,11 @@ function weekWithWork(state: MarksState, meeting: number, previous: Week | undef
   if (first === undefined) return null;
   const terms = [
     ...sittings.map((sitting) => state.term.ticketQuestions[sitting]),
-    ...homework.flatMap((number) => [state.assignments[number - 1], state.worksheets.get(number), state.overdue?.get(number)]),
+    ...homework.flatMap((number) => [
+      state.assignments[number - 1],
+      state.worksheets.get(number),
+      state.overdue?.get(number),
+    ]),
   ];
   const shape = [meeting, sittings, homework, others.length].join(' ');
   return WEEK([first, previous, shape, ...others, ...terms], () => ({

@@ -1,11 +1,12 @@
 /** Works out where a class's students stand without holding up other work, and loads the attempts behind one student's standings. */
 import type { Scope } from '#shared/class/base/activities.ts';
 import type { ClassProtocols } from '#shared/class/base/protocol.ts';
-import { scopeKey } from '#shared/class/evidence/evidence.ts';
+import { isUnanswered, scopeKey, type Evidence } from '#shared/class/evidence/evidence.ts';
 import type { Stage } from '#shared/class/evidence/standing.ts';
 import { piecesOfWork, stagesOf, type PieceOfWork } from '#shared/class/marks/standings/student-stages.ts';
 import {
   latestWeek,
+  revisitedWeek,
   standingsOfStudent,
   talliesOf,
   type WeekInView,
@@ -35,13 +36,25 @@ export async function loadWeek(classroom: Loading, scope?: Scope): Promise<WeekI
   return scope ? { protocols, state, week: weekOf(state, scope) } : latestWeek(protocols, state);
 }
 
-/** The same, with every student's tallies at hand. A term's take too long to add up in one turn. */
+/** The same, with every student's tallies at hand. */
 export async function tallyWeek(classroom: Loading, clock: Clock, scope?: Scope): Promise<WeekInView> {
   const viewed = await loadWeek(classroom, scope);
-  const records = recordsIn(classroom.personalData.register);
+  await tallyInSteps(classroom, clock, viewed);
+  return viewed;
+}
+
+/** Prepares what a dashboard's first view would otherwise add up at once. */
+export async function tallyRevisitedWeek(classroom: Loading, clock: Clock): Promise<void> {
+  const { protocols, state } = classroom;
+  const past = revisitedWeek(protocols, state);
+  if (past !== undefined) await tallyInSteps(classroom, clock, { protocols, state, week: past.meeting });
+}
+
+/** A term's tallies take too long to add up in one turn. */
+async function tallyInSteps({ personalData }: Loading, clock: Clock, viewed: WeekInView): Promise<void> {
+  const records = recordsIn(personalData.register);
   for (const { meeting: week } of weeksIn(viewed.state).filter(({ meeting }) => meeting <= viewed.week))
     await inSteps(records, clock, (record) => talliesOf({ ...viewed, week }, record));
-  return viewed;
 }
 
 /** Of the earlier weeks, it loads only the work with each concept's latest uncleared miss, because a shelf holds a whole class's. */
@@ -62,7 +75,7 @@ export async function studentWorkView(
         return week.meeting === viewed.week || (missedIn !== undefined && scopeKey(missedIn) === key);
       };
       if (![null, ...Object.keys(standings)].some(isWanted)) continue;
-      const evidence = evidenceOfPiece(protocols, await archive.recall(stored), piece).filter(({ concept }) =>
+      const evidence = evidenceOfPiece(protocols, await archive.recall(stored), piece, ({ concept }) =>
         isWanted(concept),
       );
       if (evidence.length > 0) work.set(key, { scope, evidence: [...(work.get(key)?.evidence ?? []), ...evidence] });
@@ -79,11 +92,12 @@ export async function studentWorkView(
 export function evidenceOfPiece(
   protocols: ClassProtocols,
   state: MarksState,
-  { stored, who, skipsTicket, inTime }: PieceOfWork,
+  { stored, who, skipsTicket, inTime = Infinity }: PieceOfWork,
+  isWanted: (one: Evidence) => boolean,
 ): readonly EvidenceView[] {
-  return evidenceViews(protocols, state, stored, who)
-    .slice(0, inTime)
-    .filter(({ outcome, graded }) => outcome !== 'unanswered' && !(skipsTicket && graded));
+  const counts = (one: Evidence, i: number): boolean =>
+    i < inTime && !isUnanswered(one) && !(skipsTicket && one.ticket);
+  return evidenceViews(protocols, state, stored, who, (one, i) => counts(one, i) && isWanted(one));
 }
 
 function outcomesIn(stages: readonly Stage[]): StudentWorkView['history'][number]['outcomes'] {

@@ -7,7 +7,7 @@ import { scopeKey, workIn } from '#shared/class/evidence/evidence.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import { standingsOfStudent } from '#shared/class/marks/standings/week-standings.ts';
 import { weekOf } from '#shared/class/marks/standings/weeks.ts';
-import { marksInScope } from '#shared/class/marks/scope-marks.ts';
+import { studentMarksIn } from '#shared/class/marks/scope-marks.ts';
 import { sittingResultsOf } from '#shared/class/meetings/sitting-marks.ts';
 import { worksheetScore } from '#shared/class/homework/worksheet-score.ts';
 import { isMap } from '#shared/class/base/collections.ts';
@@ -83,12 +83,18 @@ function needsOf(state: ClassState) {
   });
 }
 
+function marksIn(state: ClassState, scope) {
+  const sheets = 'assignment' in scope ? worksheetsAt(state, scope.assignment) : [];
+  const everyone = new Set([...sheets.map(({ person }) => person), ...workIn(state.portfolio, scope).keys()]);
+  return [...everyone].map((who) => [who, studentMarksIn(PROTOCOLS, state, scope, who)]);
+}
+
 /** What the gradebook and the views read without waiting. */
 function atHand(state: ClassState): string {
   const homework = state.assignments.map((_, i) => {
     const assignment = assignmentIn(state, i + 1);
     if (assignment === null) return null;
-    const marks = Object.entries(marksInScope(PROTOCOLS, state, { assignment: i + 1 }));
+    const marks = marksIn(state, { assignment: i + 1 });
     return [
       marks.map(([who, { participation, understanding }]) => [who, participation, understanding]),
       worksheetsAt(state, i + 1).map(
@@ -116,11 +122,7 @@ async function expectSame(log: WholeLog, whole: ClassState): Promise<void> {
     const details = (state: ClassState): string => {
       const isKept = (id: string) => posed.test(id) && !state.deleted.has(id.split('-')[2] ?? '');
       const quizzes = [...state.quizzes].filter(([id]) => isKept(id)).sort(([a], [b]) => a.localeCompare(b));
-      return textOf([
-        workIn(state.portfolio, scope),
-        marksInScope(PROTOCOLS, state, scope, (who) => `s${who.slice(1)}`),
-        quizzes,
-      ]);
+      return textOf([workIn(state.portfolio, scope), marksIn(state, scope), quizzes]);
     };
     expect(details(await log.archive.recall(scope)), scopeKey(scope)).toBe(details(whole));
   }
