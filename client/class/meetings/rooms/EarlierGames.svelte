@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { GameResult } from '#shared/class/meetings/rooms/game-result.ts';
   import type { PlayedGame } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
@@ -15,10 +16,12 @@
   }
   let { games, size, onreplay }: Props = $props();
 
-  const ICONS = { agreed: 'check', broken: 'warn', failed: 'close' } as const;
-
   const replays = providedReplays();
 </script>
+
+{#snippet icon(result: GameResult)}
+  {#if result === 'failed'}<span class="ring"></span>{:else}<Icon name={result === 'agreed' ? 'check' : 'warn'} />{/if}
+{/snippet}
 
 <p class={['earlier small', `on-${size}`]}>
   <span class={size === 'medium' ? 'muted' : 'hidden'}>{m.board_earlier()}</span>
@@ -28,7 +31,7 @@
     {const label = $derived(m.board_earlier_game({ kind, number, result }))}
     {const look = $derived({ 'soft-good': result === 'agreed', 'soft-bad': result === 'broken' })}
     {#if size === 'compact'}
-      <span class={['chip', look]} role="img" aria-label={label} title={label}><Icon name={ICONS[result]} /></span>
+      <span class={['chip', look]} role="img" aria-label={label} title={label}>{@render icon(result)}</span>
     {:else}
       <button
         class={['chip', look]}
@@ -36,7 +39,7 @@
         title={label}
         onclick={async () => onreplay((await replays(session)?.(0)) ?? null)}
       >
-        <Icon name={ICONS[result]} />{result === 'broken' ? m.board_earlier_broken({ kind, number }) : number}
+        {@render icon(result)}{result === 'broken' ? m.board_earlier_broken({ kind, number }) : number}
       </button>
     {/if}
   {/each}
@@ -56,6 +59,13 @@
     min-height: 1.5rem;
     padding: 0 0.4em 0 0.3em;
   }
+  .ring {
+    width: 0.625rem;
+    height: 0.625rem;
+    margin: 0.1875rem;
+    border: 1.5px solid;
+    border-radius: 50%;
+  }
   button {
     z-index: 2;
     border: 0;
@@ -67,6 +77,13 @@
   .on-large {
     flex: 1;
     padding: 2px 0;
+  }
+  @media (max-width: 36rem) {
+    .on-large {
+      flex-basis: 100%;
+      order: 1;
+      padding-top: 0;
+    }
   }
   .on-compact {
     gap: 1px;

@@ -249,6 +249,10 @@
     padding: 0 var(--card-inset);
     white-space: nowrap;
   }
+  .large header {
+    flex-wrap: wrap;
+    row-gap: 0;
+  }
   .compact header {
     min-height: 1.5rem;
   }
