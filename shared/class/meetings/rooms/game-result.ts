@@ -1,6 +1,5 @@
 /** How a finished game went, in one word. */
-import type { GameHeader } from '#shared/engine/game/header.ts';
-import { isBattle } from '#shared/engine/game/mode.ts';
+import { isBattle, type ModeFlags } from '#shared/engine/game/mode.ts';
 import type { Verdict } from '#shared/engine/game/verdict.ts';
 import type { PlayedProtocol } from '../../base/protocol.ts';
 
@@ -10,7 +9,7 @@ export type GameResult = 'agreed' | 'broken' | 'failed';
 /** `hasFailure`: the game's diagnosis names one. */
 export function gameResultOf(
   played: PlayedProtocol,
-  header: GameHeader,
+  header: ModeFlags,
   verdict: Verdict,
   hasFailure: boolean,
 ): GameResult {
