@@ -61,7 +61,7 @@ test('the demo has two weeks behind it, which Past games lists, and its students
     await page.getByRole('button', { name: 'Start meeting 4' }).click();
     await expect(page.getByRole('heading', { name: '24 students are online' })).toBeVisible();
     await page.getByRole('button', { name: /^Next: Debrief/ }).click();
-    await page.getByRole('button', { name: /^Next: .*vote/i }).click();
+    await page.getByRole('button', { name: 'Next: Discuss this one' }).click();
     await expect(panel).toContainText(/24\s*(\/|of)\s*24/);
   });
 });

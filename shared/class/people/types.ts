@@ -1,4 +1,5 @@
 /** The fields, commands and events of the class's people. Names are stored elsewhere, in the students' records. */
+import type { ClassPast } from '../base/past.ts';
 import type { Decision } from '../base/decision.ts';
 import type { ClassPart } from '../base/part.ts';
 import type { Colleague } from './team.ts';
@@ -27,15 +28,6 @@ export type PeoplePart<Declaration> = ClassPart<Declaration, PeopleState, People
 
 /** A rehearsal is a class with simulated students. Once it has ended, it admits nobody. */
 export type RehearsalStatus = 'on' | 'ended';
-
-/** The shared weeks that come before a demonstration's own log. */
-export interface ClassPast {
-  readonly id: string;
-  /** When those weeks end for this class, in milliseconds since 1970. */
-  readonly endsAt: number;
-  /** The language of their names and titles. */
-  readonly language: 'en' | 'zh';
-}
 
 type TeamRecord =
   | { readonly type: 'colleague-set'; readonly colleague: Colleague }

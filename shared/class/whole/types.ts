@@ -1,12 +1,13 @@
 /** A whole class: the sum of its subjects, and the few commands that join several of them. */
 import type { Decision, DecisionContext } from '../base/decision.ts';
 import type { RecapState, RecapEvent, RecapInternalCommand } from '../recap/types.ts';
-import type { ClassPast, PeopleCommand, PeopleInternalCommand } from '../people/types.ts';
+import type { PeopleCommand, PeopleInternalCommand } from '../people/types.ts';
 import type { EvidenceCommand } from '../evidence/types.ts';
 import type { MeetingsCommand, MeetingsInternalCommand, MeetingsContext } from '../meetings/types.ts';
 import type { HomeworkCommand, HomeworkInternalCommand } from '../homework/types.ts';
 import type { MarksCommand, MarksInternalCommand, MarksContext } from '../marks/types.ts';
 import type { MaterialCommand } from '../material/types.ts';
+import type { ClassPast } from '../base/past.ts';
 import type { ClassPart } from '../base/part.ts';
 import type { ClassSettings } from '../meetings/rooms/types.ts';
 import type { StoredStep } from '../meetings/agenda/agenda.ts';

@@ -2,7 +2,7 @@
  * Reads the past with which the demonstration begins (ADR 75). All visitors share it, so it has blanks for words, and its dates
  * lie in a far future. Both are filled in on reading.
  */
-import type { ClassPast } from '#shared/class/people/types.ts';
+import type { ClassPast } from '#shared/class/base/past.ts';
 import type { Store } from '../../base/store.ts';
 import { pastStream } from '../../base/stream-names.ts';
 import { unpackFromLines } from './packed-text.ts';

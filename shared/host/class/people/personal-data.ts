@@ -14,7 +14,8 @@ import {
 } from '#shared/class/people/records/records.ts';
 import { isMeetingPseudonym, type Person, type RecordId } from '#shared/class/base/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '#shared/class/people/roster/roster.ts';
-import type { ClassPast, PeopleState } from '#shared/class/people/types.ts';
+import type { ClassPast } from '#shared/class/base/past.ts';
+import type { PeopleState } from '#shared/class/people/types.ts';
 import { registerFromRows, rowsOfRegister } from '#shared/class/people/records/stored-records.ts';
 import { isNamesake, uniqueName } from '#shared/engine/room/names.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';

@@ -16,7 +16,7 @@ import { Classroom, type LoadedClass } from './classroom.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import { DAY_MS, HOUR_MS } from '#shared/class/base/calendar-day.ts';
 import { emptyLogAfter, readClass } from './snapshots.ts';
-import type { ClassPast } from '#shared/class/people/types.ts';
+import type { ClassPast } from '#shared/class/base/past.ts';
 import { hasSeats, selectableProtocols } from '#shared/engine/game/outline.ts';
 import type { RoomAccess } from '../../room/room-view.ts';
 import { removeClass, streamsUsedBy } from './removal.ts';

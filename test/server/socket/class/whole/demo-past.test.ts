@@ -19,7 +19,11 @@ beforeAll(async () => {
 });
 
 function serverWith(past = built, store = undefined) {
-  return new InProcessServer('visit', store, { protocols: ALL_PROTOCOLS, begins: NOW, demoPast: async () => past });
+  return new InProcessServer('visit', store, {
+    protocols: ALL_PROTOCOLS,
+    begins: NOW,
+    demoPast: () => Promise.resolve(past),
+  });
 }
 
 async function enter(server, credential) {
@@ -69,7 +73,8 @@ test('five students keep their misconception, and others lose theirs in the seco
       ),
     );
   }
-  const [first, second] = [await needsAfter(1), await needsAfter(2)];
+  const first = await needsAfter(1);
+  const second = await needsAfter(2);
   const kept = ['Cem choosing', 'Eli promising', 'Kai choosing', 'Sam choosing', 'Zoe accepting'];
   const lost = ['Fay promising', 'Hana accepting', 'Jun choosing', 'Omar majorities', 'Tara reporting'];
   expect(first).toEqual(expect.arrayContaining([...kept, ...lost]));
@@ -80,7 +85,8 @@ test('five students keep their misconception, and others lose theirs in the seco
 
 test('each visitor gets the names and titles in their own language, with no blank or date left to fill in', async () => {
   const server = serverWith();
-  const [english, chinese] = [await visit(server), await visit(server, 'zh')];
+  const english = await visit(server);
+  const chinese = await visit(server, 'zh');
   expect([english.view.name, chinese.view.name]).toEqual(['Distributed Systems', '分布式系统']);
   expect(english.view.roster[0]).toMatchObject({ name: 'Ada', email: 'ada@example.edu' });
   expect(chinese.view.roster[0]).toMatchObject({ name: '小安', email: 'an@example.edu' });
@@ -110,7 +116,8 @@ test('the students of the past come back as themselves, and a visitor can join b
 
 test('nothing that one visitor changes or deletes shows in another’s demonstration, even after a restart', async () => {
   const server = serverWith();
-  const [meddler, other] = [await visit(server), await visit(server)];
+  const meddler = await visit(server);
+  const other = await visit(server);
   const before = await pastOn(other);
   const games = meddler.view.played.filter(({ meeting }) => meeting === 1).map(({ session }) => session);
   for (const session of games.slice(0, -1)) await meddler.ask('deleteSession', { session });
