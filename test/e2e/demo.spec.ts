@@ -23,7 +23,7 @@ test('the demo dashboard shows a stuck student, an offline one and a room that c
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBe(800);
 });
 
-test('the demo has two weeks behind it, which Past games lists, and its students vote in the next meeting @ci', async ({
+test('the demo has two weeks behind it, which Past games lists, and its students vote in the next meeting', async ({
   page,
   browser,
 }) => {

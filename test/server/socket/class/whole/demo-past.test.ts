@@ -169,3 +169,15 @@ test('a demonstration opens on a server of another build, which works out from t
   const later = serverWith({ id: 'past-00000000', streams: {} }, earlier.store);
   expect(await pastOn(await enter(later, credential))).toEqual(expected);
 });
+
+test('a demonstration that is long enough for a snapshot takes none, since that would copy the past', async () => {
+  const server = serverWith();
+  const desk = await visit(server);
+  for (let i = 0; i < 200; i += 1) {
+    await desk.ask('teach', { id: newToken(), command: { type: 'name-class', name: `Name ${i}` } });
+    server.clock.advance(1000);
+  }
+  await server.restart();
+  expect((await enter(server, desk.credential)).view.name).toBe('Name 199');
+  expect((await server.store.names(snapshotStream(desk.credential.code))).size).toBe(0);
+});
