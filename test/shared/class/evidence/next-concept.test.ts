@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Evidence } from '#shared/class/evidence/evidence.ts';
-import { conceptsNeedingWork, standingsOf } from '#shared/class/evidence/standing.ts';
+import { conceptsNeedingWork, standingsOfWork } from '#shared/class/evidence/standing.ts';
 import { nextAdaptiveConcept } from '#shared/class/evidence/blueprint.ts';
 import { CONCEPTS, type Concept } from '#shared/protocols/paxos/questions/concepts.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
@@ -27,7 +27,7 @@ test('every concept is asked once before any is repeated', () => {
 test('an exit ticket and one homework identify the misunderstood concept for nine students in ten', () => {
   const students = CONCEPTS.flatMap((weak) => Array.from({ length: 20 }, (_, i) => [weak, `${weak} ${i}`] as const));
   const found = students.filter(([weak, student]) => {
-    const standings = standingsOf(PROTOCOLS, [{ evidence: quizzed(weak, 8 + 18, student) }]);
+    const standings = standingsOfWork(PROTOCOLS, { meeting: 1 }, quizzed(weak, 8 + 18, student));
     return conceptsNeedingWork(standings).join() === weak;
   });
   expect(found.length / students.length).toBeGreaterThanOrEqual(0.9);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compareStruggles, struggleReportOf } from '#shared/class/marks/standings/help-list.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
-import { standingsOf } from '#shared/class/evidence/standing.ts';
+import { standingsOfWork } from '#shared/class/evidence/standing.ts';
 
 const VOTE = { concept: 'choosing', right: false, helped: false, source: { kind: 'vote', option: 'a' } };
 const MOVE = { ...VOTE, source: { kind: 'move', rule: 'O3', command: { type: 'accept' } } };
@@ -9,7 +9,7 @@ const TICKET = { ...VOTE, concept: null, ticket: true, source: { kind: 'own', op
 const RIGHT = { ...VOTE, concept: 'promising', right: true };
 const times = (length, attempt) => Array.from({ length }, () => attempt);
 const struggle = (evidence, activities = {}, ticket = { size: 0, isDue: false }) =>
-  struggleReportOf({ evidence, activities }, standingsOf(PROTOCOLS, [{ evidence }]), ticket);
+  struggleReportOf({ evidence, activities }, standingsOfWork(PROTOCOLS, { meeting: 1 }, evidence), ticket);
 
 test('one miss, or a few among many right attempts, is no cause for concern', () => {
   expect(struggle([VOTE])).toBeNull();

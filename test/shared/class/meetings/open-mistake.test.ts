@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { attemptsSince, openMistakeIn } from '#shared/class/meetings/open-mistake.ts';
-import { standingsOf } from '#shared/class/evidence/standing.ts';
+import { standingsOfWork } from '#shared/class/evidence/standing.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const move = (concept, command, rule: string | null = null, rest = {}) => ({
@@ -35,7 +35,7 @@ test.each([
     'O3',
   ],
 ])('%s', (_, evidence, rule) => {
-  expect(openMistakeIn(PROTOCOLS, evidence, standingsOf(PROTOCOLS, [{ evidence }]))?.rule).toBe(rule);
+  expect(openMistakeIn(PROTOCOLS, evidence, standingsOfWork(PROTOCOLS, { meeting: 1 }, evidence))?.rule).toBe(rule);
 });
 
 test('dealing with a student covers their stored attempts, and their running game so far', () => {
