@@ -107,6 +107,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['deeds', { sessions: ['a-session'] }],
   ['marks', { scope: { meeting: 1 } }],
   ['standings', { scope: { meeting: 1 } }],
+  ['trend', {}],
   ['studentWork', { record: 'r1' }],
   ['teach', { id: ID, command: { type: 'deal-with', student: 's1' } }],
   ['study', { id: ID, command: { type: 'raise-hand', on: true } }],

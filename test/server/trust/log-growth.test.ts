@@ -476,6 +476,7 @@ describe('in a class', () => {
       showReason: null,
       ticketAnswers: null,
       standings: null,
+      trend: null,
       studentWork: null,
       claim: async (i) => {
         await guest.request('claim', { code: room, name: 'guest', token: newToken(), again: false });

@@ -64,7 +64,7 @@ describe('a student’s standings', () => {
     await reopenFromSnapshot();
     expect(await standingsIn({ meeting: 3 })).toMatchObject({ promising: { standing: 'needs-work' } });
     await settle('r1', 'meeting_1', 's2');
-    expect(await standingsIn({ meeting: 3 })).toEqual({});
+    expect(await standingsIn({ meeting: 3 })).toMatchObject({ promising: { standing: 'understood', missed: 0 } });
   });
 });
 

@@ -78,6 +78,7 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
     readGame: { session: { session } },
     readStudent: {
       evidence: { scope: { meeting: 1 }, who: record },
+      trend: {},
       studentWork: { record },
       markHistory: { record, column },
       'records let-in': { students: [student] },
