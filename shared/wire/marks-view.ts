@@ -41,11 +41,19 @@ export interface StudentWorkView {
   readonly standings: Standings;
   /** In the order of time: all of that week's, and the earlier work in which a concept was last missed, unless that is cleared. */
   readonly work: readonly { readonly scope: Scope; readonly evidence: readonly EvidenceView[] }[];
-  /** For each week so far and each concept, whether each attempt was right. */
+  /** For each week in which the student has worked and each concept, whether each attempt was right. `scope` lies in that week. */
   readonly history: readonly {
     readonly meeting: number;
+    readonly scope: Scope;
     readonly outcomes: Readonly<Record<Concept, readonly boolean[]>>;
   }[];
+}
+
+/** Where a student stands now, for their own device. */
+export interface OwnStandingsView {
+  readonly standings: Standings;
+  /** For each concept that needs work, one of their moves or answers that shows why. */
+  readonly mistakes: Readonly<Partial<Record<Concept, EvidenceView>>>;
 }
 
 /** How a class's understanding has changed. */
@@ -122,22 +130,41 @@ export function sealedMarksView(
   };
 }
 
+/** The latest miss on a concept, preferably one with the fault that its standing names. */
+export function mistakeAmong(
+  evidence: readonly EvidenceView[],
+  standings: Standings,
+  concept: Concept,
+): EvidenceView | undefined {
+  const { misconception, rule } = standings[concept] ?? {};
+  const misses = evidence.filter((one) => one.concept === concept && ['wrong', 'helped'].includes(one.outcome));
+  return (
+    misses.findLast((one) => one.misconception === misconception) ??
+    misses.findLast(({ source }) => source.kind === 'move' && source.rule === rule) ??
+    misses.at(-1)
+  );
+}
+
+/** Each question has to be generated, so `isWanted` picks the evidence beforehand. */
 export function evidenceViews(
   protocols: QuestionSources,
   state: MarksState,
   scope: Scope,
   who: string,
+  isWanted: (one: Evidence, index: number) => boolean = () => true,
 ): readonly EvidenceView[] {
   const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
   const isTicketOnly = 'meeting' in scope && isGradedByTicket(state, scope.meeting);
-  return withHeld(work.evidence).map((one) => ({
-    concept: one.concept,
-    outcome: attemptOutcomeOf(one),
-    graded: isTicketOnly ? one.ticket === true : one.ungraded !== true,
-    ...(one.routine && { routine: true }),
-    misconception: one.misconception ?? null,
-    source: sourceView(protocols, one, state, scope),
-  }));
+  return withHeld(work.evidence)
+    .filter(isWanted)
+    .map((one) => ({
+      concept: one.concept,
+      outcome: attemptOutcomeOf(one),
+      graded: isTicketOnly ? one.ticket === true : one.ungraded !== true,
+      ...(one.routine && { routine: true }),
+      misconception: one.misconception ?? null,
+      source: sourceView(protocols, one, state, scope),
+    }));
 }
 
 /** Release 0.9.0 stored no `held` in a move's evidence on the rules that it kept. Other evidence of that move may have it. */

@@ -244,6 +244,8 @@ export function requestSchemas(protocols: BaseProtocols) {
       plan: v.exactOptional(agendaSchema(protocols)),
       passphrase: v.exactOptional(secretWords),
       rehearsal: v.exactOptional(v.boolean()),
+      /** Opens the demonstration, in this language: a rehearsal with a past, which has its own settings and agenda. */
+      demo: v.exactOptional(v.picklist(['en', 'zh'])),
       /** The server's password, if it requires one. */
       password: v.exactOptional(secretWords),
       /** From `finishSignIn`. The class is tied to that account. */
@@ -424,6 +426,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     /** The moments that the current discussion could be about, or else the question that a debrief would ask on `moment`. */
     shortlist: v.strictObject({ moment: v.exactOptional(momentSchema) }),
     /** The recap of one of a meeting's sittings: by default, the latest. */
+    gameResults: v.strictObject({}),
     recap: v.strictObject({ meeting: number, sitting: v.exactOptional(number) }),
     deleteSession: v.strictObject({ session: sessionIdSchema }),
     /** The presenter's position in the debrief, for the whole class or for this room. Null: nobody presents any more. */

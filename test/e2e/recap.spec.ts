@@ -17,7 +17,7 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
   const showDiagram = () => game.getByRole('button', { name: 'Diagram', exact: true }).click();
 
   await test.step('a moment is included while the meeting is on, and the projector shows it without names', async () => {
-    await page.goto(`${dashboard}?tab=meetings&meeting=1`);
+    await page.goto(`${dashboard}?tab=meetings&meeting=3`);
     await moments.getByRole('checkbox').first().check();
     await expect(moments).toContainText('The debrief is next: 1 moment');
     await page.getByRole('tab', { name: 'Teach' }).click();
@@ -41,7 +41,7 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     await expect(moments).not.toContainText('The debrief is');
   });
 
-  await test.step('ending the demonstration opens its replay, at the move that broke a game', async () => {
+  await test.step('ending the demonstration’s meeting opens its replay, at the move that broke a game', async () => {
     await page.getByRole('button', { name: 'End, and replay the meeting' }).click();
     await expect(page.getByText(/^Agreement broke in \d+ of \d+ battles$/)).toBeVisible();
     await expect(game).toContainText('Agreement broken');

@@ -1,4 +1,4 @@
-import type { GameResult } from '#shared/class/recap/game-digest.ts';
+import type { GameResult } from '#shared/class/meetings/rooms/game-result.ts';
 import type { Share, StepResult, TaughtStep } from '#shared/class/recap/taught-steps.ts';
 import type { RuleId } from '#shared/engine/game/verdict.ts';
 import { splitInstanceId } from '#shared/engine/judge/instances.ts';
@@ -47,5 +47,5 @@ export function stepResultWords(result: StepResult, isSmall: boolean): readonly 
     isSmall ? `${count}/${all}` : m.meetings_mean({ mean: Math.round((100 * count) / all) });
   if (result.of === 'puzzle') return [`${result.solved.count}/${result.solved.all}`, m.recap_solved()];
   if (result.of === 'votes') return [result.rounds.map(share).join(' → '), m.recap_right()];
-  return [m.meetings_mean({ mean: Math.round(result.mean) }), m.recap_mean()];
+  return [String(result.mean), m.recap_mean(result)];
 }

@@ -2,6 +2,7 @@
 import { attemptByToken } from '#shared/class/homework/attempts.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import {
+  attemptsInWeek,
   countsIn,
   sealedScopes,
   standingsIn,
@@ -9,13 +10,15 @@ import {
 } from '#shared/class/marks/standings/week-standings.ts';
 import { weeksIn } from '#shared/class/marks/standings/weeks.ts';
 import { conceptsNeedingWork, standingsOfWork } from '#shared/class/evidence/standing.ts';
+import { ownStandingsView } from '#shared/host/class/marks/own-standings.ts';
 import { loadWeek, studentWorkView, tallyWeek } from '#shared/host/class/marks/standings.ts';
 import { NO_WORK, workIn } from '#shared/class/evidence/evidence.ts';
 import { homeworkColumnId, meetingColumnId } from '#shared/class/base/columns.ts';
-import type { Gradebook } from '#shared/class/marks/gradebook.ts';
+import { inSteps } from '#shared/host/base/time-slicing.ts';
+import type { GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
 import { isSealed } from '#shared/class/homework/awaited-work.ts';
-import { earlierSumOf, gradebookOf } from '#shared/class/marks/term-marks.ts';
+import { earlierSumOf, gradebookOf, type UnfilledGradebook } from '#shared/class/marks/term-marks.ts';
 import { ownResults } from '#shared/class/meetings/ticket/ticket-contents.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '#shared/class/meetings/rooms/games.ts';
@@ -89,16 +92,22 @@ export const MARKS_HANDLERS = {
     const { register } = classroom.personalData;
     const sealed = forPractice ? sealedScopes(viewed.state, register, classroom.now()) : [];
     const all = standingsIn({ ...viewed, sealed }, register, { section, onlyTaught: forPractice });
-    return { ok: true, week: viewed.week, standings: onlySeen(all, sees) };
+    const standings = onlySeen(all, sees);
+    const attempts = recordsIn(register)
+      .filter(({ id }) => scope !== undefined && id in standings)
+      .map((record) => [record.id, attemptsInWeek({ ...viewed, sealed }, record)] as const);
+    return { ok: true, week: viewed.week, standings, ...(scope && { attempts: Object.fromEntries(attempts) }) };
   }),
 
   trend: asInstructor(async (classroom, { section }, { sees, deps }) => {
     const viewed = await tallyWeek(classroom, deps.clock);
-    const { register } = classroom.personalData;
+    const { personalData } = classroom;
+    // As in the dashboard's tables, a student without a section is counted only with the whole class.
+    const isCounted = (id: string): boolean => sees(id) && (!section || personalData.sectionOf(id) === section);
     const weeks = weeksIn(viewed.state).map(({ meeting: week }) =>
-      countsIn({ ...viewed, week }, register, { section }, sees),
+      countsIn({ ...viewed, week }, personalData.register, {}, isCounted),
     );
-    const standings = onlySeen(standingsIn(viewed, register, { section }), sees);
+    const standings = onlySeen(standingsIn(viewed, personalData.register), isCounted);
     return { ok: true, weeks, needs: classNeeds(classroom.protocols, standings) };
   }),
 
@@ -109,25 +118,24 @@ export const MARKS_HANDLERS = {
     return { ok: true, ...(await studentWorkView(classroom, viewed, record)) };
   }),
 
-  gradebook: asInstructor(async (classroom, _, { sees }) => {
-    const book = await gradebookIn(classroom);
-    return { ok: true, gradebook: { ...book, rows: book.rows.filter(({ record }) => sees(record)) } };
+  gradebook: asInstructor(async (classroom, _, { sees, deps }) => {
+    const { students, rowOf, ...book } = await gradebookIn(classroom);
+    const rows: GradebookRow[] = [];
+    const seen = students.filter(({ record }) => sees(record));
+    await inSteps(seen, deps.clock, (student) => rows.push(rowOf(student)));
+    return { ok: true, gradebook: { ...book, rows } };
   }),
 
   uploads: asInstructor(({ uploads }, { command }, { author }) => uploads.run(command, author)),
 
   ownTerm: asStudent(async ({ classroom, student, device }) => {
     if (classroom.state.linksOnly && !device.hasProof) return refused('link-required');
-    const book = await gradebookIn(classroom, device.own);
-    return {
-      ok: true,
-      gradebook: ownTermOf(
-        classroom.personalData.deviceLookup(classroom.state),
-        book,
-        device,
-        classroom.personalData.of(student),
-      ),
-    };
+    const { personalData } = classroom;
+    const standings = await ownStandingsView(classroom, device.own);
+    const { students, rowOf, ...headings } = await gradebookIn(classroom, device.own);
+    const book = { ...headings, rows: students.map(rowOf) };
+    const gradebook = ownTermOf(personalData.deviceLookup(classroom.state), book, device, personalData.of(student));
+    return { ok: true, gradebook, ...standings };
   }),
 
   evidence: (caller, request) => (caller.class?.subscriber.teacher ? anyEvidence : ownEvidence)(caller, request),
@@ -255,7 +263,7 @@ async function evidenceOf(
   return { ok: true, ...view, standings, ...(earlierSum && { earlierSum }) };
 }
 
-async function gradebookIn(classroom: Classroom, own?: StudentRecord): Promise<Gradebook> {
+async function gradebookIn(classroom: Classroom, own?: StudentRecord): Promise<UnfilledGradebook> {
   const { marker, attempts, term, personalData } = classroom;
   await marker.catchUp();
   for (const i of classroom.state.assignments.keys()) await attempts.completeOldResults(i + 1);

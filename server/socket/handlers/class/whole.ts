@@ -3,6 +3,7 @@ import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/base/peop
 import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
 import { hashToken } from '#server/system/random-ids.ts';
+import { tallyRevisitedWeek } from '#shared/host/class/marks/standings.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { LastViews } from '#shared/wire/view-patches.ts';
 import { hashPassphrase } from '#server/system/passphrase-hash.ts';
@@ -13,21 +14,25 @@ import { teacherByToken } from '#shared/class/people/students.ts';
 import { sittingOf } from '#shared/class/meetings/sittings.ts';
 
 export const WHOLE_HANDLERS = {
-  openClass: async (caller, { token, settings, plan: agenda, passphrase, password, proof, mustTie, rehearsal }) => {
+  openClass: async (caller, request) => {
     const { deps, throttle } = caller;
-    const founder = await classCreatorOf(proof, mustTie === true && rehearsal !== true, deps);
+    const { token, settings, plan: agenda, passphrase, password, proof, mustTie, demo } = request;
+    const isRehearsal = request.rehearsal === true || demo !== undefined;
+    const founder = await classCreatorOf(proof, mustTie === true && !isRehearsal, deps);
     if (founder !== null && 'ok' in founder) return founder;
-    const kind = await deps.classPassword.admit(caller, password, rehearsal === true);
+    const kind = await deps.classPassword.admit(caller, password, isRehearsal);
     if (typeof kind !== 'string') return kind;
     if (passphrase !== undefined && !isLongPassphrase(passphrase))
       return refused('short-passphrase', { least: MIN_PASSPHRASE_LENGTH });
     if (deps.disk.isNearlyFull) return refused('storage-full');
     return throttle.open('class', async () => {
       const hashed = () => hashPassphrase(passphrase ?? null);
-      const opened = await deps.classes.open(hashToken(token), hashed, settings, agenda, kind);
+      const opened = await (demo === undefined
+        ? deps.classes.open(hashToken(token), hashed, settings, agenda, kind)
+        : deps.classes.openAfter(hashToken(token), kind, { id: await deps.demoPast(), language: demo }));
       if ('ok' in opened) return opened;
       const answer = { ok: true, code: opened.code, token } as const;
-      if (founder === null || rehearsal === true) return answer;
+      if (founder === null || isRehearsal) return answer;
       return (await linkOwnerAccount(opened, founder, hashToken(token))) ?? { ...answer, tied: true };
     });
   },
@@ -41,6 +46,7 @@ export const WHOLE_HANDLERS = {
       classroom.whoHas(hash) ?? (device && (await classroom.admission.bringIn(device))) ?? refused('bad-token');
     if (typeof who !== 'string') return who;
     const mayAttend = device === null || (await classroom.admission.mayAttend(device));
+    if (who === INSTRUCTOR) await tallyRevisitedWeek(classroom, caller.deps.clock);
     return async (respond) => {
       // A client that has disconnected meanwhile must not stay marked as present forever.
       if (!caller.connected || classroom.gone) {

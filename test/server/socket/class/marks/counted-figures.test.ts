@@ -64,7 +64,7 @@ describe('a student’s standings', () => {
     await reopenFromSnapshot();
     expect(await standingsIn({ meeting: 3 })).toMatchObject({ promising: { standing: 'needs-work' } });
     await settle('r1', 'meeting_1', 's2');
-    expect(await standingsIn({ meeting: 3 })).toEqual({});
+    expect(await standingsIn({ meeting: 3 })).toMatchObject({ promising: { standing: 'understood', missed: 0 } });
   });
 });
 
@@ -74,7 +74,7 @@ test('a meeting’s recap has the mean of the exit tickets that count', async ()
   await term.ticket(known, ALL_RIGHT);
   await term.nextMeeting();
   const { recap } = accepted(await term.instructor.request('recap', { meeting: 1 }));
-  expect(recap.steps.flatMap(({ result }) => result ?? [])).toEqual([{ of: 'ticket', mean: 100 }]);
+  expect(recap.steps.flatMap(({ result }) => result ?? [])).toEqual([{ of: 'ticket', mean: 100, count: 1 }]);
 });
 
 describe('the dashboard', () => {
