@@ -2,7 +2,7 @@
   import type { RecordId } from '#shared/class/base/people.ts';
   import { conceptsNeedingWork } from '#shared/class/evidence/standing.ts';
   import type { Practice } from '#shared/class/homework/homework.ts';
-  import { protocolOfTopic } from '#shared/learning/questions/concepts.ts';
+  import { protocolOfTopic, type Concept } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';
   import { withRetry } from '#client/platform/net/retry-when-busy.ts';
   import { offeredProtocols } from '#client/protocol.ts';
@@ -10,7 +10,13 @@
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import AssignDialog from '../../homework/assign/AssignDialog.svelte';
 
-  let { model, view, record }: DashboardProps & { record: RecordId } = $props();
+  /** Assigns a student the concepts that they need work on. A homework has one protocol, which is that of `concept` if they need it. */
+  let {
+    model,
+    view,
+    record,
+    concept: leading,
+  }: DashboardProps & { record: RecordId; concept: Concept | undefined } = $props();
 
   const protocols = offeredProtocols();
   let proposed = $state.raw<{ readonly practice: Practice; readonly week: number } | null>(null);
@@ -24,7 +30,7 @@
       return;
     }
     const needs = conceptsNeedingWork(reply.standings[record]);
-    const [first] = needs.map((concept) => protocolOfTopic(protocols, concept));
+    const [first] = [...needs.filter((one) => one === leading), ...needs].map((one) => protocolOfTopic(protocols, one));
     const concepts = needs.filter((concept) => protocolOfTopic(protocols, concept) === first);
     if (concepts.length === 0) said = m.keys_no_practice;
     else proposed = { practice: concepts.map((concept) => ({ concept, records: [record] })), week: reply.week };

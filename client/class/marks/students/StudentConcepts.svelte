@@ -24,14 +24,18 @@
     student: StudentRow;
     standings: Standings;
     scope: Scope | undefined;
+    /** The concepts of the protocol that the table shows, which lead. */
+    first: readonly Concept[];
     running: readonly RunningMistake[];
     /** The concept whose cell was pressed. */
     pressed: Concept | undefined;
   }
-  let { model, view, student, standings, scope, running, pressed }: Props = $props();
+  let { model, view, student, standings, scope, first, running, pressed }: Props = $props();
 
   const protocols = offeredProtocols();
-  const needs = $derived(conceptsNeedingWork(standings));
+  const needs = $derived(
+    conceptsNeedingWork(standings).toSorted((a, b) => Number(first.includes(b)) - Number(first.includes(a))),
+  );
   const leading = $derived(pressed === undefined || needs.includes(pressed) ? needs : [pressed, ...needs]);
   const others = $derived(allConcepts(protocols).filter((one) => one in standings && !leading.includes(one)));
   let chosen = $derived(pressed);
@@ -74,7 +78,9 @@
   {#each running as { rule } (rule)}
     <p class="callout">{m.concepts_running({ mistake: ruleWords(rule, 'done') })}</p>
   {/each}
-  {#if needs.length > 0 && scope === undefined}<OwnPractice {model} {view} record={student.record} />{/if}
+  {#if needs.length > 0 && scope === undefined}
+    <OwnPractice {model} {view} record={student.record} concept={opened} />
+  {/if}
   {#each leading as concept (concept)}
     {@render about(concept)}
   {:else}

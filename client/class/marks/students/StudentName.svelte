@@ -23,6 +23,6 @@
   .name {
     display: inline-block;
     width: max-content;
-    max-width: 13rem;
+    max-width: 11rem;
   }
 </style>

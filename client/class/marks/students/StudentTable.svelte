@@ -7,7 +7,6 @@
   import Icon from '#client/ui/parts/Icon.svelte';
   import { conceptTermWords, conceptWords } from '#client/ui/words/by-id.ts';
   import { listed } from '#client/ui/words/text.ts';
-  import { classProtocols } from '../../base/class-protocols.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
   import { attachGridKeys } from '../../evidence/grids/grid-keys.ts';
   import type { RowOrder } from '../../evidence/grids/row-order.ts';
@@ -15,12 +14,12 @@
   import { STANDING_WORDS, standingSummary } from '../../evidence/standing-words.ts';
   import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
   import { nameWords } from '../../people/student-names.ts';
-  import { conceptsMet, type StandingsByRecord, type StudentColumn, type StudentRow } from './student-columns.ts';
+  import { type StandingsByRecord, type StudentColumn, type StudentRow } from './student-columns.ts';
   import StudentName from './StudentName.svelte';
 
   type Sorting = Omit<RowOrder<Row>, 'column'> & { readonly by: string | null };
 
-  /** A row for each student, and a column for each concept of one protocol. Each other protocol is folded into one column. */
+  /** A row for each student, and a column for each concept of one protocol. The `others` share one column. */
   interface Props {
     label: string;
     countLabel: string;
@@ -28,6 +27,7 @@
     cohort: readonly Row[];
     standings: StandingsByRecord;
     concepts: readonly Concept[];
+    others: readonly Concept[];
     running: ReadonlyMap<RecordId, readonly RunningMistake[]> | undefined;
     columns: readonly StudentColumn<Row>[];
     sorting: Sorting;
@@ -42,6 +42,7 @@
     cohort,
     standings,
     concepts,
+    others,
     running,
     columns,
     sorting,
@@ -53,16 +54,6 @@
   /** The rows of a class up to this size shrink to fit the screen. */
   const ONE_SCREEN = 30;
 
-  const protocols = classProtocols();
-  let unfolded = $state<string | null>(null);
-
-  const groups = $derived(conceptsMet(protocols, standings, concepts));
-  const open = $derived(
-    groups.find(({ protocol }) => protocol.outline.id === unfolded) ??
-      groups.find((group) => group.concepts.some((concept) => concepts.includes(concept))) ??
-      groups.toSorted((a, b) => b.tried - a.tried)[0],
-  );
-  const folded = $derived(groups.filter((group) => group !== open));
   const namesakes = $derived(grouped(cohort, ({ name }) => [plainKey(name ?? '')]));
   const direction = $derived(sorting.isDescending ? 'descending' : 'ascending');
 
@@ -99,7 +90,7 @@
           {@render sorter(m.students_by_name(), null, 'name')}
           {@render sorter(m.students_by_family(), null, 'family')}
         </th>
-        {#each open?.concepts ?? [] as concept (concept)}
+        {#each concepts as concept (concept)}
           <th
             scope="col"
             class="concept"
@@ -109,24 +100,18 @@
             {@render sorter(conceptWords(concept), concept)}
           </th>
         {/each}
-        {#each folded as { protocol } (protocol.outline.id)}
-          <th scope="col" class="folded">
-            <button tabindex="-1" aria-expanded="false" onclick={() => (unfolded = protocol.outline.id)}>
-              <u>{protocol.cast.title()}</u>
-            </button>
-          </th>
-        {/each}
+        {#if others.length > 0}<th scope="col" class="folded">{m.students_other_protocols()}</th>{/if}
         {#each columns as { id, name } (id)}
           <th scope="col" class="other" aria-sort={sorting.by === id ? direction : undefined}>
             {@render sorter(name, id)}
           </th>
         {/each}
       </tr>
-      {#if open !== undefined}
+      {#if concepts.length > 0}
         <tr class="totals">
           <th scope="row" class="name"><StandingMark standing="needs-work" /> {countLabel}</th>
-          {#each open.concepts as concept (concept)}{@render needWork([concept])}{/each}
-          {#each folded as group (group.protocol.outline.id)}{@render needWork(group.concepts)}{/each}
+          {#each concepts as concept (concept)}{@render needWork([concept])}{/each}
+          {#if others.length > 0}{@render needWork(others)}{/if}
           {#each columns as { id } (id)}<td></td>{/each}
         </tr>
       {/if}
@@ -140,7 +125,7 @@
               <StudentName {row} hasNamesake={namesakes.get(plainKey(row.name ?? ''))?.length !== 1} />
             </button>
           </th>
-          {#each open?.concepts ?? [] as concept (concept)}
+          {#each concepts as concept (concept)}
             {const own = $derived(standings[row.record]?.[concept])}
             {const isSlipping = $derived(running?.get(row.record)?.some((one) => one.concept === concept) === true)}
             {const state = $derived(isSlipping ? m.concepts_slipping() : standingSummary(own))}
@@ -158,8 +143,8 @@
               </button>
             </td>
           {/each}
-          {#each folded as group (group.protocol.outline.id)}
-            {const needs = $derived(needsAmong(row, group.concepts))}
+          {#if others.length > 0}
+            {const needs = $derived(needsAmong(row, others))}
             <td class="folded">
               {#if needs.length > 0}
                 {const state = $derived(listed(needs.map(conceptWords)))}
@@ -178,7 +163,7 @@
                 </button>
               {/if}
             </td>
-          {/each}
+          {/if}
           {#each columns as { id, cell } (id)}{@render cell(row)}{/each}
         </tr>
       {/each}
@@ -261,10 +246,9 @@
     border-inline-start: 1px solid var(--sunk);
   }
   .concept .sorter {
+    padding: 0 1px;
+    letter-spacing: -0.015em;
     font-weight: 400;
-  }
-  thead .other {
-    padding-inline: var(--s-1);
   }
   thead .concept + .other {
     border-inline-start: 1px solid var(--sunk);
@@ -321,6 +305,7 @@
     font-weight: 700;
   }
   .folded {
+    min-width: 2.4rem;
     border-inline-start: 1px solid var(--edge);
   }
   .slipping :global(.icon) {

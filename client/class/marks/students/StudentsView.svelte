@@ -10,12 +10,14 @@
   import Dialog from '#client/ui/parts/Dialog.svelte';
   import Icon from '#client/ui/parts/Icon.svelte';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
+  import { classProtocols } from '../../base/class-protocols.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
   import { sortGridRows, type RowOrder } from '../../evidence/grids/row-order.ts';
   import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
   import { nameWords } from '../../people/student-names.ts';
   import {
     conceptColumn,
+    conceptsMet,
     needColumn,
     type StandingsByRecord,
     type StudentColumn,
@@ -76,6 +78,7 @@
   /** Rows per page. With 400 students at once, filtering takes seconds on a slow machine. */
   const PAGE = 100;
 
+  const protocols = classProtocols();
   const uid = $props.id();
   const phone = new MediaQuery('max-width: 36rem');
   const laptop = new MediaQuery('min-width: 62rem');
@@ -86,10 +89,18 @@
     names: recall('name-order') === 'family' ? 'family' : 'name',
     isDescending: false,
   });
+  let chosenProtocol = $state<string | null>(null);
   let chosenPage = $state<number | null>(null);
   let pressed = $state.raw<{ readonly record: RecordId; readonly concept: Concept } | null>(null);
 
   const standings = $derived(hidden.outcomes ? {} : given);
+  const groups = $derived(conceptsMet(protocols, standings, hidden.outcomes ? [] : concepts));
+  const group = $derived(
+    groups.find(({ protocol }) => protocol.outline.id === chosenProtocol) ??
+      groups.find((one) => one.concepts.some((concept) => concepts.includes(concept))) ??
+      groups.toSorted((a, b) => b.tried - a.tried)[0],
+  );
+  const shown = $derived(group?.concepts ?? []);
   const shownColumns = $derived(hidden.outcomes ? [] : columns);
   const by = $derived(hidden.outcomes ? null : sorting.by);
   const sorted = $derived.by(() => {
@@ -97,7 +108,7 @@
       by === null
         ? undefined
         : by === 'need'
-          ? needColumn(standings, isBehind)
+          ? needColumn(standings, shown, isBehind)
           : (columns.find(({ id }) => id === by) ?? conceptColumn<Row>(by, standings));
     return sortGridRows(rows, { ...sorting, column });
   });
@@ -141,6 +152,7 @@
         student={one}
         standings={standings[one.record] ?? {}}
         {scope}
+        first={shown}
         running={running?.get(one.record) ?? []}
         pressed={pressed?.record === one.record ? pressed.concept : undefined}
       />
@@ -151,14 +163,27 @@
 
 <div class={['students', { beside: student && laptop.current }]} {@attach noteTop}>
   <div class="rows stack-2 one-column">
-    {#if starts.length > 1}
-      <Choice
-        inline
-        legend={m.book_rows()}
-        options={starts.map((first, i) => [i, `${first + 1}–${Math.min(first + PAGE, rows.length)}`])}
-        value={starts.indexOf(start)}
-        onchange={(i: number) => (chosenPage = i)}
-      />
+    {#if groups.length > 1 || starts.length > 1}
+      <div class="choices spread wrap-2">
+        {#if groups.length > 1}
+          <Choice
+            inline
+            legend={m.students_protocol()}
+            options={groups.map(({ protocol }) => [protocol.outline.id, protocol.cast.title()])}
+            value={group?.protocol.outline.id}
+            onchange={(id: string | undefined) => (chosenProtocol = id ?? null)}
+          />
+        {/if}
+        {#if starts.length > 1}
+          <Choice
+            inline
+            legend={m.book_rows()}
+            options={starts.map((first, i) => [i, `${first + 1}–${Math.min(first + PAGE, rows.length)}`])}
+            value={starts.indexOf(start)}
+            onchange={(i: number) => (chosenPage = i)}
+          />
+        {/if}
+      </div>
     {/if}
     {#if rows.length === 0}
       <p class="card pad-4 muted">{m.students_none()}</p>
@@ -171,7 +196,8 @@
         rows={page}
         {cohort}
         {standings}
-        concepts={hidden.outcomes ? [] : concepts}
+        concepts={shown}
+        others={groups.flatMap((one) => (one === group ? [] : one.concepts))}
         {running}
         columns={shownColumns}
         sorting={{ ...sorting, by }}
@@ -207,7 +233,7 @@
     gap: var(--s-3);
   }
   .beside {
-    grid-template-columns: minmax(0, 1fr) clamp(20rem, 28vw, 30rem);
+    grid-template-columns: minmax(0, 1fr) clamp(20rem, 100vw - 59.5rem, 30rem);
   }
   @media not all and (max-width: 36rem) {
     .rows {

@@ -41,8 +41,8 @@
   const MAX_DOTS = 4;
   const STATUS_WORDS = {
     done: m.students_done,
-    begun: m.students_begun,
-    'not-begun': m.students_not_begun,
+    begun: m.book_begun,
+    'not-begun': m.book_not_begun,
     excused: m.book_excused,
   };
 
@@ -263,6 +263,10 @@
   }
   .end {
     margin-inline-start: auto;
+  }
+  .end :global(.square) {
+    border-color: transparent;
+    background: none;
   }
   .filter {
     min-height: max(2rem, var(--touch) - 0.25rem);

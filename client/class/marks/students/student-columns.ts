@@ -18,12 +18,19 @@ export interface StudentColumn<Row> extends Pick<GridColumn<Row>, 'id' | 'name' 
   readonly cell: Snippet<[Row]>;
 }
 
-/** Sorts the students who most need work first. Among the others, those who are `behind` in their marks come first. */
+/** Sorts first the students who most need work on the `shown` concepts, then on any others, and then those who are behind in their marks. */
 export function needColumn<Row extends StudentRow>(
   standings: StandingsByRecord,
+  shown: readonly Concept[],
   isBehind: (row: Row) => boolean,
 ): Pick<GridColumn<Row>, 'id' | 'name' | 'value'> {
-  return { id: 'need', name: '', value: (row) => -(needOf(standings[row.record]) || Number(isBehind(row)) / 2) };
+  function value(row: Row): number {
+    const own = standings[row.record] ?? {};
+    const elsewhere = needOf(own) || Number(isBehind(row)) / 2;
+    const here = needOf(Object.fromEntries(shown.map((concept) => [concept, own[concept]])));
+    return -(here || elsewhere / (elsewhere + 1));
+  }
+  return { id: 'need', name: '', value };
 }
 
 const WORST_FIRST: readonly Standing[] = ['needs-work', 'too-little', 'understood'];

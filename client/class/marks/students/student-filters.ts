@@ -63,7 +63,7 @@ export function weeklyFilters(facts: ClassFacts, chosen: string | null): readonl
   const filters: readonly StudentFilter[] = [
     {
       id: 'needs-work',
-      label: (count) => m.students_show_needs({ count }),
+      label: (count) => m.concepts_need_work({ count }),
       passes: ({ record }) => needOf(standings[record]) > 0,
     },
     ...allConcepts(protocols)
