@@ -8,6 +8,7 @@
     type WorkColumn,
     type GradebookRow,
   } from '#shared/class/marks/gradebook.ts';
+  import { columnSpread } from '#shared/class/marks/spread.ts';
   import { m } from '#messages';
   import Fault from '#client/ui/parts/Fault.svelte';
   import { cellWords, columnWords } from '#client/ui/words/gradebook.ts';
@@ -15,7 +16,6 @@
   import { sentenceGap, sentences } from '#client/ui/words/text.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { LiveQuery } from '../../base/fetched.svelte.ts';
-  import { hidden } from '../../base/hidden.svelte.ts';
   import OwnResults from '../results/OwnResults.svelte';
   import StudentsView from '../students/StudentsView.svelte';
   import ItemResults from './ItemResults.svelte';
@@ -52,9 +52,15 @@
       id: kind,
       name: markKindWords(kind),
       value: (row: GradebookRow) => cellOf(book, row, index, kind).grade,
+      total: meanWords(kind),
       cell: kind === 'understanding' ? understanding : participation,
     })),
   );
+
+  function meanWords(kind: MarkKind): string {
+    const { count, mean } = columnSpread(book, index, kind, cohort);
+    return mean === null ? '' : m.spread_mean({ count, mean });
+  }
 
   const markWords = (row: GradebookRow, kind: MarkKind): string =>
     m.assign_about({ what: markKindWords(kind), title: cellWords(cellOf(book, row, index, kind), column) });
@@ -83,10 +89,10 @@
 {#snippet participation(row: GradebookRow)}{@render mark(row, 'participation')}{/snippet}
 
 <Fault of={fetched.refusal ?? standings.refusal} />
-{#if fetched.answer?.own && !hidden.outcomes}
+{#if fetched.answer?.own}
   <OwnResults ticket={{ own: fetched.answer.own, fixed: true }} {scope} {model} />
 {/if}
-{#if column.kind === 'homework' && 'task' in column.what && column.what.task.kind === 'course' && !hidden.outcomes}
+{#if column.kind === 'homework' && 'task' in column.what && column.what.task.kind === 'course'}
   <ItemResults {model} {book} {rows} assignment={column.assignment} items={column.what.task.items} />
 {/if}
 <StudentsView
@@ -100,7 +106,7 @@
   {scope}
   {columns}
   remarkOn={(row: GradebookRow) => MARK_KINDS.map((kind) => markWords(row, kind)).join(' · ')}
-  picked={(!hidden.outcomes && cohort.find(({ record }) => record === picked)) || null}
+  picked={cohort.find(({ record }) => record === picked) ?? null}
   onpick={(record: string | null) => (picked = record)}
 >
   {#snippet above(row: GradebookRow)}

@@ -13,11 +13,14 @@
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import type { DashboardAddress } from '../../base/dashboard-address.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
+  import NamesSwitch from '../../base/parts/NamesSwitch.svelte';
   import { runningColumn } from '../../meetings/running-meeting.ts';
   import { fitsSearch } from '../../people/search.ts';
   import SectionFilter from '../../people/sections/SectionFilter.svelte';
   import { inSection } from '../../people/sections/sections.ts';
+  import { withNamesHidden } from '../../people/student-names.ts';
   import ExportDialog from '../exports/ExportDialog.svelte';
+  import HiddenResults from '../HiddenResults.svelte';
   import MarksGrid from '../MarksGrid.svelte';
   import RunningNotice from '../RunningNotice.svelte';
   import Diagnosis from '../standings/Diagnosis.svelte';
@@ -25,6 +28,7 @@
   import UploadSettings from '../uploads/UploadSettings.svelte';
   import type { watchGradebook } from '../watch-gradebook.svelte.ts';
   import ColumnStudents from './ColumnStudents.svelte';
+  import { gridColumnOf } from './grid-columns.ts';
   import MarkCell from './MarkCell.svelte';
   import OpenCell, { type CellSnapshot } from './OpenCell.svelte';
 
@@ -49,18 +53,16 @@
 
   const stored = $derived(fetched.answer?.gradebook ?? book);
   const upload = $derived(column.kind === 'upload' ? column : undefined);
-  const cohort = $derived.by(() => {
-    const sections = section ?? view.you?.sections?.join(m.list_comma());
-    return {
-      label: sections ? m.book_mean_of({ sections }) : m.book_mean(),
-      rows: inSection(book.rows, section).filter(({ dropped }) => !dropped),
-    };
+  const shown = $derived({ ...book, rows: withNamesHidden(book.rows) });
+  const students = $derived(inSection(shown.rows, section));
+  const cohort = $derived({
+    label: section ?? view.you?.sections?.join(m.list_comma()) ?? m.section_whole(),
+    rows: students.filter(({ dropped }) => !dropped),
   });
-  const students = $derived(inSection(book.rows, section));
   const rows = $derived(students.filter((row) => filter === '' || fitsSearch(row, filter)));
 
   function openCell(row: GradebookRow): void {
-    pressed = { book, row, column };
+    pressed = { book: shown, row, column };
   }
 
   async function setCounted(on: boolean): Promise<void> {
@@ -106,6 +108,7 @@
         <button class="button" aria-haspopup="dialog" onclick={() => (isUploading = true)}>{m.upload_again()}</button>
       {/if}
     {/if}
+    {#if hidden.names}<NamesSwitch />{/if}
     {#if upload && model.may('co-instructor')}
       <button class="button" aria-haspopup="dialog" onclick={() => (isEditingUpload = true)}>
         {m.upload_settings()}
@@ -115,6 +118,8 @@
   <Fault of={fetched.refusal} />
   {#if book.rows.length === 0}
     <p class="quiet">{m.grades_nobody()}</p>
+  {:else if hidden.outcomes}
+    <div class="card pad-4"><HiddenResults /></div>
   {:else}
     <p class="small no-gap" role="status">
       {filter === '' && section === null ? '' : m.book_found({ count: rows.length })}
@@ -122,9 +127,7 @@
     {#if column.id === stored.columns[runningColumn(stored, view)]?.id}<RunningNotice {model} {view} />{/if}
     {#if column.kind === 'upload'}
       {const markOf = $derived((row: GradebookRow) => cellOf(book, row, book.columns.indexOf(column), book.gradeBy))}
-      {const columns = $derived([
-        { id: column.id, name: m.upload_mark(), value: (row: GradebookRow) => markOf(row).grade },
-      ])}
+      {const columns = $derived([{ ...gridColumnOf(book, column, book.gradeBy), name: m.upload_mark() }])}
       <MarksGrid label={column.title} {rows} {cohort} {columns} onstudent={openStudent}>
         {#snippet cells(row: GradebookRow)}
           <MarkCell cell={markOf(row)} {column} onclick={() => openCell(row)} />
@@ -132,9 +135,8 @@
       </MarksGrid>
       {#if model.may('marker')}<p class="readable small muted">{m.upload_help()}</p>{/if}
     {:else}
-      {const { scope } = $derived(columnTraits(column))}
-      <ColumnStudents {model} {view} {book} {column} {rows} cohort={students} oncell={openCell} />
-      {#if !hidden.outcomes}<Diagnosis {model} {view} {scope} />{/if}
+      <ColumnStudents {model} {view} book={shown} {column} {rows} cohort={students} oncell={openCell} />
+      <Diagnosis {model} {view} scope={columnTraits(column).scope} />
     {/if}
   {/if}
   {#if isExporting}
@@ -162,7 +164,7 @@
     <UploadSettings {model} {book} refresh={fetched.refresh} column={upload} onclose={closeSettings} />
   {/if}
   {#if pressed !== null}
-    <OpenCell {model} {view} {book} {pressed} refresh={fetched.refresh} onclose={() => (pressed = null)} />
+    <OpenCell {model} {view} book={shown} {pressed} refresh={fetched.refresh} onclose={() => (pressed = null)} />
   {/if}
 </section>
 

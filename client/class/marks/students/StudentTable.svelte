@@ -112,7 +112,7 @@
           <th scope="row" class="name"><StandingMark standing="needs-work" /> {countLabel}</th>
           {#each concepts as concept (concept)}{@render needWork([concept])}{/each}
           {#if others.length > 0}{@render needWork(others)}{/if}
-          {#each columns as { id } (id)}<td></td>{/each}
+          {#each columns as { id, total } (id)}<td>{total}</td>{/each}
         </tr>
       {/if}
     </thead>

@@ -16,6 +16,8 @@ export type StudentRow = Pick<RecordView, 'record' | 'name'> & Partial<RecordVie
 export interface StudentColumn<Row> extends Pick<GridColumn<Row>, 'id' | 'name' | 'value'> {
   /** It renders a `td`. */
   readonly cell: Snippet<[Row]>;
+  /** What the whole column comes to. */
+  readonly total?: string;
 }
 
 /** Sorts first the students who most need work on the `shown` concepts, then on any others, and then those who are behind in their marks. */
