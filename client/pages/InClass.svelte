@@ -89,7 +89,7 @@
   {:else if view.role === 'instructor'}
     <RoomNote heading={m.class_is_desk()} words={m.class_is_desk_words()} />
   {:else}
-    <RehearsalBadge rehearsal={view.rehearsal} />
+    {#if view.rehearsal === 'on'}<RehearsalBadge />{/if}
     {#if view.absent || (view.recess && model.debrief.cursor === null)}
       <NoticeBoard {model} />
       <OutOfClass {view} onattend={attend} onmarks={() => (showsMarks = true)} />
@@ -101,7 +101,7 @@
       </Later>
     {/if}
     {#if showsMarks}
-      <Dialog title={m.own_term()} onclose={() => (showsMarks = false)} low>
+      <Dialog title={m.own_term()} onclose={() => (showsMarks = false)} low roomy>
         <OwnTerm {model} {view} />
       </Dialog>
     {/if}

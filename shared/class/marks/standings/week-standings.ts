@@ -68,6 +68,19 @@ export function standingsOfStudent(viewed: WeekInView, record: StudentRecord): S
   return standingsOf(talliesOf(viewed, record), viewed.week);
 }
 
+/** For each concept, a student's counted attempts in one week, without those of earlier weeks. */
+export type WeekAttempts = Readonly<Partial<Record<Concept, { readonly right: number; readonly asked: number }>>>;
+
+export function attemptsInWeek(viewed: WeekInView, record: StudentRecord): WeekAttempts {
+  const before = talliesAfter(viewed, pastOf(viewed), record);
+  const counts = Object.entries(talliesOf(viewed, record)).map(([concept, tally]) => {
+    const right = tally.right - (before[concept]?.right ?? 0);
+    const missed = tally.missed - (before[concept]?.missed ?? 0);
+    return [concept, { right, asked: right + missed }] as const;
+  });
+  return Object.fromEntries(counts.filter(([, { asked }]) => asked > 0));
+}
+
 export interface StudentChoice {
   readonly section?: Section | null | undefined;
   /** Leaves out the sections that have yet to hold the week's meeting. */
@@ -127,12 +140,19 @@ export function countsIn(
   return { meeting: viewed.week, students: students.length, concepts };
 }
 
+/** The week that the dashboard's view looks back on, until the next meeting has begun. */
+export function revisitedWeek(protocols: Outlined, state: MarksState): Week | undefined {
+  return state.agenda.since === null && sittingOf(state).meeting > 1
+    ? pastOf(currentWeek(protocols, state))
+    : undefined;
+}
+
 const REVISIT = memo<readonly Concept[]>();
 
 /** What the last meeting and its homework have left to revisit. Empty once this one has begun. */
 export function revisitedConcepts(protocols: Outlined, state: MarksState, register: Register): readonly Concept[] {
-  const { meeting, section } = sittingOf(state);
-  const past = state.agenda.since === null && meeting > 1 ? pastOf(currentWeek(protocols, state)) : undefined;
+  const { section } = sittingOf(state);
+  const past = revisitedWeek(protocols, state);
   if (past === undefined) return [];
   return REVISIT([past, register, state.sections, section], () => {
     const standings = standingsIn({ protocols, state, week: past.meeting }, register, { section });

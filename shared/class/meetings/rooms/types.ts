@@ -1,4 +1,5 @@
 /** The fields, commands and events of a meeting's rooms, and of the games that are played in rooms. */
+import type { GameResult } from './game-result.ts';
 import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import type { LeftoverPolicy, Student, SeatPlace } from '../../base/people.ts';
 import type { Member } from '#shared/engine/room/events.ts';
@@ -49,6 +50,8 @@ export interface GamesDeclaration {
     readonly expired: ReadonlyMap<string, string>;
     /** The instructor's choice of how many days to keep games. `gameDays` says what it means. */
     readonly keepDays: number | null;
+    /** How this sitting's finished games went, by session. */
+    readonly results?: ReadonlyMap<string, GameResult> | undefined;
   };
   commands: { readonly type: 'keep'; readonly days: number | null };
   internalCommands:
@@ -56,8 +59,15 @@ export interface GamesDeclaration {
     { readonly type: 'erase'; readonly session: string; readonly due: boolean };
   events:
     | { readonly type: 'kept'; readonly days: number | null }
+    | GameJudged
     /** The record of this game is deleted. `due`: its retention period ended, so it was not deleted by hand. */
     | { readonly type: 'erased'; readonly session: string; readonly due?: true };
+}
+
+export interface GameJudged {
+  readonly type: 'game-judged';
+  readonly session: string;
+  readonly result: GameResult;
 }
 
 export interface ClassGameEntry {
@@ -69,6 +79,8 @@ export interface ClassGameEntry {
   readonly night?: number;
   /** Which of its room's battles it was, from 1. */
   readonly battle?: number;
+  /** The same for a game that is neither a battle nor a night. */
+  readonly gameNumber?: number;
   /** Present if the games of its step count as one activity. */
   readonly activity?: Activity;
   /** The start time in milliseconds since 1970. Null if it was not recorded. */
@@ -79,3 +91,6 @@ export interface ClassGameEntry {
   /** The number of the assignment, for games that were attempts at one. */
   readonly assignment?: number;
 }
+
+/** What a game's title is made of. */
+export type GameTitleFields = Pick<ClassGameEntry, 'roomNumber' | 'battle' | 'night' | 'gameNumber' | 'assignment'>;

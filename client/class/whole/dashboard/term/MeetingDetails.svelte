@@ -30,7 +30,7 @@
   import { hidden } from '#client/class/base/hidden.svelte.ts';
   import { shownName } from '#client/class/people/student-names.ts';
   import LastMeeting from '#client/class/marks/standings/LastMeeting.svelte';
-  import { withoutDebriefs } from '#shared/class/meetings/agenda/agenda.ts';
+  import { withoutDebriefs } from '#shared/class/meetings/agenda/borrowed-time.ts';
 
   /** A meeting's agenda and, once it has begun, its attendance and results. */
   interface Props extends DashboardProps {
