@@ -46,13 +46,13 @@ test('the next meeting opens with what the last one’s exit ticket left to do @
 
   await instructor.rule({ type: 'next-meeting', from: 1 });
   const needs = page.getByRole('region', { name: 'Still needed after meeting 1' });
-  await expect(needs).toContainText(/Picking the time · 4 of 12 need work.*Reporting · 3 of 12 got it wrong/s);
+  await expect(needs).toContainText(/Picking the time\s+4 of 12 need work.*Reporting\s+3 of 12 got it wrong/s);
   await look(page, 'last-week-teach', 'laptop');
   await page.setViewportSize(PHONE);
   await look(page, 'last-week-teach', 'phone');
   await page.setViewportSize(LAPTOP);
   await page.goto(`/desk/${code}?tab=meetings&meeting=2`);
-  const open = needs.getByRole('button', { name: /^Open by discussing/ });
+  const open = needs.getByRole('button', { name: 'Discuss the top two in meeting 2' });
   await expect(open).toBeVisible();
   await look(page, 'last-week', 'laptop');
   await laptopPicture('last-week', page);

@@ -144,8 +144,7 @@ test.describe('visual checks', () => {
       .first()
       .click();
     await page.waitForURL(/\/desk\//);
-    await page.getByRole('tab', { name: /^(Meetings|课次)$/ }).click();
-    await page.getByRole('heading', { name: /^(Lessons saved in this class|保存在这个课堂的课程)$/ }).click();
+    await page.getByRole('tab', { name: /^(Settings|设置)$/ }).click();
     await page
       .getByRole('button', { name: /^(Save to class|保存到课堂)/ })
       .first()

@@ -1,4 +1,5 @@
 /** The term on one screen: the unit with dates for two sections, a meeting with its homework, and next term's copy. */
+import type { Page } from '@playwright/test';
 import { newToken } from '#server/system/random-ids.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { LiveStudent } from '../support/live-class.ts';
@@ -10,6 +11,8 @@ import { picture } from './support/picture.ts';
 const NAMES = 'Ada Ben Cem Dara Eli Fay Gus Hana'.split(' ');
 const LIGHT = { viewport: LAPTOP, locale: 'en-US', colorScheme: 'light' } as const;
 
+const termOf = (page: Page) => page.getByRole('table', { name: 'This term' });
+
 test('a term’s meetings are planned, started from the Meetings table and copied @picture', async ({
   page,
   browser,
@@ -17,7 +20,7 @@ test('a term’s meetings are planned, started from the Meetings table and copie
 }) => {
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
-  const row = (meeting: number) => page.getByRole('row').nth(meeting);
+  const row = (meeting: number) => termOf(page).getByRole('row').nth(meeting);
   const day = (days: number) => new Date(Date.now() + days * 86_400_000).toLocaleDateString('sv');
   const students = NAMES.map((name, i) => ({ name, id: null, email: null, section: i < 4 ? 'Lab Mon' : 'Lab Thu' }));
   await besideDesk(page, (desk) => desk.request('roster', { students, only: false }));
@@ -63,8 +66,8 @@ test('a term’s meetings are planned, started from the Meetings table and copie
   });
 
   await instructor.tab('Meetings');
-  await expect(row(1)).toContainText(/3 of 4 came.*Start.*\d+%.*Revisit: .*Open · due .* · 0 of 8 done/s);
-  await expect(row(5)).toBeInViewport({ ratio: 1 });
+  await expect(row(1)).toContainText(/3 of 4 came.*Start.*3 students, mean\s\d+.*0 of 8 done · due /s);
+  await expect(page.getByRole('button', { name: '1 missed meeting 1' })).toBeInViewport({ ratio: 1 });
   await picture('term', page);
   await lookAround(page, 'meetings-term');
   await change(page, LIGHT);
@@ -74,6 +77,7 @@ test('a term’s meetings are planned, started from the Meetings table and copie
   await page.keyboard.press('Escape');
 
   await test.step('the copy has moved dates and a passphrase, and opens in another browser', async () => {
+    await instructor.tab('Settings');
     await instructor.button('Copy for next term').click();
     await expect(page.getByRole('group', { name: /^This link still leads/ })).toContainText('Meeting 1, step 4');
     await page.getByLabel('Date of the first meeting').fill('2099-09-07');
@@ -87,7 +91,7 @@ test('a term’s meetings are planned, started from the Meetings table and copie
     await other.getByLabel('Class passphrase').fill('three blue armies');
     await other.keyboard.press('Enter');
     await other.getByRole('tab', { name: 'Meetings' }).click();
-    await expect(other.getByRole('row').nth(1)).toContainText(/Sep 7.*Draft · due Sep 17/s);
-    await expect(other.getByRole('row').nth(5)).toContainText('Oct 5');
+    await expect(termOf(other).getByRole('row').nth(1)).toContainText(/Sep 7.*Draft · due Sep 17/s);
+    await expect(termOf(other).getByRole('row').nth(5)).toContainText('Oct 5');
   });
 });

@@ -123,7 +123,7 @@ test('a student does a warm-up, an exit ticket and homework while the instructor
   await look(phone, 'homework-puzzles', 'phone');
   const card = await instructor.openHomework('3 puzzles');
   await card.getByRole('button', { name: 'Show results' }).click();
-  await expect(page.getByRole('row', { name: /Ada/ })).toContainText('so far');
+  await expect(page.getByRole('row', { name: /Ada/ })).toContainText('Begun');
   await look(page, 'homework-results', 'laptop');
 });
 

@@ -127,9 +127,9 @@ test('a slide takes formulas, pasted spreadsheet cells and a photo, refuses bad 
       await instructor.button('Create class').click();
       await instructor.button('Create without a passphrase').click();
       await page.waitForURL((url) => url.pathname !== pathname);
-      await instructor.tab('Meetings');
+      await instructor.tab('Settings');
     }
-    await instructor.tab('Meetings');
+    await instructor.tab('Settings');
     await instructor.button('Copy for next term').click();
     await createClass();
     const download = page.waitForEvent('download');
@@ -138,6 +138,7 @@ test('a slide takes formulas, pasted spreadsheet cells and a photo, refuses bad 
     expect(Object.keys(JSON.parse(readFileSync(classFile, 'utf8')).pictures)).toHaveLength(1);
     await page.locator('input[type=file]').setInputFiles(classFile);
     await createClass();
+    await instructor.tab('Meetings');
     await instructor.button(/^Meeting 1/).click();
     await page.locator('summary', { hasText: 'Quorums' }).click();
     await expect(page.getByAltText('The whiteboard')).toHaveJSProperty('naturalWidth', 1920);

@@ -92,9 +92,9 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await page.getByRole('group', { name: 'Grade by' }).getByText('Participation').click();
     await instructor.tab('Marks');
     const cells = (name: string) => page.getByRole('row', { name: new RegExp(`^${name} `) }).getByRole('gridcell');
-    await expect(page.getByRole('columnheader')).toContainText(['Average', 'Meeting 1', 'Meeting 2', 'Homework 1']);
-    await expect(cells('Ada')).toHaveText(['50', '100', '0 Absent', '50 so far']);
-    await expect(cells('Bo')).toHaveText(['50', '0', '100', 'Not due']);
+    await expect(page.getByRole('columnheader')).toContainText(['Average', 'Meeting 1', 'Homework 1', 'Meeting 2']);
+    await expect(cells('Ada')).toHaveText(['50', '100', 'Begun', '0 Absent']);
+    await expect(cells('Bo')).toHaveText(['50', '0', 'Not begun', '100']);
     await look(page, 'term-gradebook', 'laptop');
     await picture('gradebook', page);
   });

@@ -18,7 +18,7 @@ test('neither a stale dialog nor a merge discards what a colleague entered', asy
     await desk.request('beginWorksheet', { code: instructor.code, assignment: 1, name: 'Leo D', token: newToken() });
   });
   await instructor.tab('Marks');
-  await page.getByRole('button', { name: 'Not due' }).click();
+  await page.getByRole('button', { name: 'Not begun' }).click();
   await page.getByText('Change or excuse').click();
   const override = page.getByLabel(/^Override.*Understanding/);
   await override.fill('70');

@@ -28,6 +28,8 @@ interface StudentsTarget {
   /** `needs-work`, `review`, a concept's id (who needs work on it), `meeting_2` (who missed it) or `homework_2` (who hasn't finished it). */
   readonly filter?: string | null;
   readonly student?: string | null;
+  /** The section that the tab opens on. */
+  readonly section?: string | null;
 }
 
 export class DashboardAddress {
@@ -85,7 +87,7 @@ export class DashboardAddress {
     return Number(/^\d{1,9}$/.exec(queryParam('sitting') ?? '')?.[0]) || null;
   }
 
-  /** The section whose sitting a link asks for. */
+  /** The section whose sitting or students a link asks for. */
   get section(): string | null {
     return queryParam('section');
   }
@@ -129,9 +131,9 @@ export class DashboardAddress {
   }
 
   /** Goes to the Students tab from any other. Within it, Back skips the filters and students that were tried. */
-  showStudents({ filter = null, student = null }: StudentsTarget = {}): void {
+  showStudents({ filter = null, student = null, section = null }: StudentsTarget = {}): void {
     const query = { tab: 'students', ...(filter !== null && { show: filter }), ...(student !== null && { student }) };
-    void setTabQuery(this.#code, query, this.tab === 'students');
+    void setTabQuery(this.#code, { ...query, ...(section !== null && { section }) }, this.tab === 'students');
   }
 
   /** Shows the class's current step, closing the room, seating or debrief that covers it. */

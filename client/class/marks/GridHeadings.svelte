@@ -66,11 +66,7 @@
   <th scope="row"><bdi>{cohort.label}</bdi></th>
   {#each columns as column (column.id)}
     <td>
-      {#if column.summary}
-        {column.summary(cohort.rows)}
-      {:else}
-        <SpreadChart spread={spreadIn(column)} isMeeting={column.isMeeting} />
-      {/if}
+      <SpreadChart spread={spreadIn(column)} isMeeting={column.isMeeting} />
     </td>
   {/each}
 </tr>

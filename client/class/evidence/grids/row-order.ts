@@ -13,8 +13,6 @@ export interface GridColumn<Row = GradebookRow> {
   /** By default, the spread of all the values. */
   readonly spread?: (rows: readonly Row[]) => Spread;
   readonly isMeeting?: boolean;
-  /** Takes the place of the column's spread. */
-  readonly summary?: (rows: readonly Row[]) => string;
   /** For a heading that opens its column: a second line, what is unusual about its marks, and what a press does. */
   readonly detail?: string;
   readonly status?: string;

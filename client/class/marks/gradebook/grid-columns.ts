@@ -25,13 +25,13 @@ export function inTermOrder(columns: readonly GradebookColumn[], term: Term): re
   return columns.toSorted((a, b) => weekOf(a, term) - weekOf(b, term));
 }
 
-/** Homework that is filed under no meeting follows the last one that began before its deadline. */
+/** Homework that is filed under no meeting comes before the first one that began after its deadline. */
 function weekOf(column: GradebookColumn, { meetings, assignments }: Term): number {
   if (column.kind === 'meeting') return column.meeting;
   if (column.kind === 'upload') return Number.MAX_SAFE_INTEGER;
   const filed = positionIn(meetings, assignments.find(({ assignment }) => assignment === column.assignment)?.meeting);
   if (filed > 0) return filed;
   const { until } = column;
-  if (until === null) return Number.MAX_SAFE_INTEGER;
-  return meetings.findLastIndex(({ began }) => began !== null && began < until) + 1;
+  const later = meetings.findIndex(({ began }) => began !== null && until !== null && began > until);
+  return later === -1 ? Number.MAX_SAFE_INTEGER : later;
 }

@@ -1,11 +1,12 @@
 /** Sums up a meeting from the gradebook, so that the two tabs can't disagree. */
 import { cellOf, type Gradebook } from '#shared/class/marks/gradebook.ts';
 import { columnSpread, type Spread } from '#shared/class/marks/spread.ts';
+import { grouped } from '#shared/class/base/collections.ts';
 import type { Sitting } from '#shared/class/base/sections.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
-import { meetingSections, sittingStatusOf } from '../../meetings/term.ts';
+import { nextMeetingOf } from '../../meetings/term.ts';
 import { inSection } from '../../people/sections/sections.ts';
-import { attendedMeeting, columnOf, joinedAfter, recordsPresentAt } from '../attendance.ts';
+import { attendanceIn, attendedMeeting, columnOf, joinedAfter } from '../attendance.ts';
 
 export interface AttendanceCount {
   readonly count: number;
@@ -24,14 +25,17 @@ export function sittingAttendance(
   return { count: rows.filter(attendedMeeting(book, meeting, here)).length, all: rows.length };
 }
 
-/** Among the reader's sections that have had the meeting to its end. Null if none has. */
-export function meetingAttendance(view: DashboardView, book: Gradebook, meeting: number): AttendanceCount | null {
-  const here = recordsPresentAt(view, meeting);
-  const counts = meetingSections(view)
-    .filter((section) => sittingStatusOf(view, { meeting, section }) === 'held')
-    .map((section) => sittingAttendance(book, { meeting, section }, here));
-  if (counts.length === 0) return null;
-  return counts.reduce((sum, one) => ({ count: sum.count + one.count, all: sum.all + one.all }));
+/** By meeting, counted as the Students tab does. A meeting that is on for the reader's sections has no count yet. */
+export function termAttendance(view: DashboardView, book: Gradebook): ReadonlyMap<number, AttendanceCount> {
+  const { meeting: next, isLive } = nextMeetingOf(view);
+  const visits = enrolled(book).flatMap(attendanceIn(view, book));
+  const byMeeting = grouped(visits, ({ meeting }) => (isLive && meeting === next ? [] : [meeting]));
+  return new Map(
+    [...byMeeting].map(([meeting, all]) => [
+      meeting,
+      { count: all.filter(({ came }) => came).length, all: all.length },
+    ]),
+  );
 }
 
 /** Whether this section's absentees are spared the 0 that another section's get, as when its exit ticket was cut short. */

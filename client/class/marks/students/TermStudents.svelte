@@ -51,7 +51,7 @@
   const fetched = watchStandings(() => ({ model, view }));
   const records = untrack(() => watchRecords(model));
 
-  let section = $state<string | null>(null);
+  let section = $state(untrack(() => address.section));
   let search = $state('');
   let hasDeleted = $state(false);
 

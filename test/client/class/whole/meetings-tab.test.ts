@@ -241,15 +241,21 @@ test('adding the five-week unit after two meetings starts at week 3, and replace
   ]);
 });
 
-test('the list adds, moves and removes meetings', async () => {
+test('the list adds and moves meetings', async () => {
   const { state } = await open(null, [add('a')]);
   await press('Add a meeting');
   await press('More for meeting 3');
   await press('Move earlier');
   expect(state()).toMatchObject({ upcoming: [{ topic: null }, { topic: 'a' }] });
+});
+
+test('a prepared meeting is removed from its row’s menu, after a confirmation', async () => {
+  const { state } = await open(null, [add('a'), add('b')]);
+  await press('More for meeting 2');
   await press('Remove');
+  expect(state().upcoming).toHaveLength(2);
   await press(/^Yes, remove/);
-  expect(state().upcoming).toMatchObject([{ topic: 'a' }]);
+  expect(state().upcoming).toMatchObject([{ topic: 'b' }]);
 });
 
 test('a draft agenda from an old release moves to the current meeting, and rehearsal edits to the rehearsed meeting', () => {

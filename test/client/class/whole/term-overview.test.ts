@@ -1,6 +1,6 @@
 /** What the Meetings tab says about a class that is under way, and where its figures lead. */
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { setHiddenOnScreen } from '#client/class/base/hidden.svelte.ts';
 import { changeIn, protocolTrends } from '#client/class/whole/dashboard/term/concept-trends.ts';
 import MeetingsTab from '#client/class/whole/dashboard/term/MeetingsTab.svelte';
@@ -114,7 +114,18 @@ test.each([
 ])('“%s” leads to those students', async (name, filter) => {
   const { address } = await open();
   await press(name);
-  expect(address.showStudents).toHaveBeenCalledExactlyOnceWith({ filter });
+  expect(address.showStudents).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ filter }));
+});
+
+test('a section’s trend is fetched when it is chosen, and its figures lead to that section’s students', async () => {
+  const { address, request } = await open({ sections: ['A', 'B'] });
+  const menu = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Section' });
+  // Svelte reads the choice with `:checked`, which happy-dom doesn't match on an option.
+  vi.spyOn(menu, 'querySelector').mockReturnValue(menu.options[2]);
+  await fireEvent.change(menu, { target: { value: 'B' } });
+  await press('1 needs work: Reporting');
+  expect(request).toHaveBeenCalledWith('trend', { section: 'B' });
+  expect(address.showStudents).toHaveBeenCalledExactlyOnceWith({ filter: 'reporting', section: 'B' });
 });
 
 test('a meeting’s row has its games, and the exit ticket’s mean without the absentee, which leads to its column', async () => {
@@ -174,7 +185,8 @@ test.each([
 
 test('nobody has missed a meeting that their section has yet to hold', async () => {
   await open(B_IS_BEHIND);
-  await screen.findByRole('button', { name: '2 of 2 came' });
+  // Cy sat in with section A.
+  await screen.findByRole('button', { name: '3 of 3 came' });
   expect(screen.queryByText(/^missed meeting/)).toBeNull();
 });
 

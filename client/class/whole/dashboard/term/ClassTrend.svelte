@@ -20,7 +20,7 @@
     whole: ReturnType<typeof watchTrend>;
     /** The number of the meeting that is on. */
     live: number | null;
-    onstudents: (concept: Concept) => void;
+    onstudents: (concept: Concept, section: Section | null) => void;
   }
   let { model, view, whole, live, onstudents }: Props = $props();
 
@@ -58,7 +58,12 @@
 {#snippet table(trend: (typeof trends)[number])}
   {const change = $derived(changeWords(trend))}
   {#if change !== ''}<p class="change">{change}</p>{/if}
-  <ConceptTable label={trend.protocol.cast.title()} {trend} {students} {onstudents} />
+  <ConceptTable
+    label={trend.protocol.cast.title()}
+    {trend}
+    {students}
+    onstudents={(concept: Concept) => onstudents(concept, section)}
+  />
 {/snippet}
 
 <section class="card pad-4 stack-2 one-column" aria-labelledby={uid}>

@@ -7,11 +7,17 @@
   import Icon from '#client/ui/parts/Icon.svelte';
   import { dayWords } from '#client/ui/words/dates.ts';
   import type { DashboardAddress } from '#client/class/base/dashboard-address.ts';
-  import { meetingAttendance } from '#client/class/marks/results/results.ts';
-  import { homeworkAfter, homeworkProgressOf, latestMeeting } from '#client/class/meetings/term.ts';
+  import type { AttendanceCount } from '#client/class/marks/results/results.ts';
+  import { homeworkAfter, homeworkProgressOf } from '#client/class/meetings/term.ts';
 
   /** How many students haven't done the current homework, and how many missed the last meeting. Each leads to those students. */
-  let { view, book, address }: { view: DashboardView; book: Gradebook; address: DashboardAddress } = $props();
+  interface Props {
+    view: DashboardView;
+    book: Gradebook;
+    attendance: ReadonlyMap<number, AttendanceCount>;
+    address: DashboardAddress;
+  }
+  let { view, book, attendance, address }: Props = $props();
 
   interface FollowUp {
     readonly count: number;
@@ -23,14 +29,11 @@
   /** Only the latest are listed. The term's table has them all. */
   const MAX_HOMEWORK = 3;
 
-  const latest = $derived(latestMeeting(view));
-  /** The latest meeting that some of the reader's students have had to its end. */
-  const [last] = $derived(
-    [latest, latest - 1].flatMap((meeting) => {
-      const came = meetingAttendance(view, book, meeting);
-      return came ? { meeting, count: came.all - came.count } : [];
-    }),
-  );
+  const last = $derived.by(() => {
+    const meeting = Math.max(...attendance.keys());
+    const came = attendance.get(meeting);
+    return came && { meeting, count: came.all - came.count };
+  });
   const followUps = $derived.by((): readonly FollowUp[] => {
     const recent = last ? homeworkAfter(view, last.meeting) : [];
     const current = view.assignments.filter((one) => isOpenForAnySection(one, Date.now()) || recent.includes(one));

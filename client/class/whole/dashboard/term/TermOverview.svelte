@@ -12,6 +12,7 @@
   import { classProtocols, loadedProtocolOf } from '#client/class/base/class-protocols.ts';
   import type { DashboardAddress } from '#client/class/base/dashboard-address.ts';
   import MoreMenu from '#client/class/base/parts/MoreMenu.svelte';
+  import { termAttendance } from '#client/class/marks/results/results.ts';
   import { watchGradebook } from '#client/class/marks/watch-gradebook.svelte.ts';
   import AddUnit from '#client/class/material/AddUnit.svelte';
   import { hasUnit, unitMaterial } from '#client/class/material/unit.ts';
@@ -44,6 +45,7 @@
   const stored = $derived(gradebook.answer?.gradebook ?? null);
   /** As the Marks tab shows it, so that a running meeting has the same mean on both. */
   const book = $derived(stored && untrack(() => withoutEarlyZeros(stored, view)));
+  const attendance = $derived(book && termAttendance(view, book));
   const next = $derived(nextMeetingOf(view));
   const unbegun = $derived(view.meetings[next.isLive ? next.meeting : next.meeting - 1]?.key);
   const mayEdit = $derived(model.may('co-instructor'));
@@ -75,13 +77,13 @@
     {#key unbegun}<Reteach {model} {view} {address} needs={trend.answer?.needs ?? null} meeting={unbegun} />{/key}
   </div>
   <div class="cards">
-    {#if book !== null}<FollowUps {view} {book} {address} />{/if}
+    {#if book && attendance}<FollowUps {view} {book} {attendance} {address} />{/if}
     <ClassTrend
       {model}
       {view}
       whole={trend}
       live={next.isLive ? next.meeting : null}
-      onstudents={(filter: Concept) => address.showStudents({ filter })}
+      onstudents={(filter: Concept, section: Section | null) => address.showStudents({ filter, section })}
     />
   </div>
   <section class="term card pad-4 stack-1 one-column full-row" aria-labelledby={id}>
@@ -98,7 +100,7 @@
         <OutcomesSwitch />
       </MoreMenu>
     </header>
-    <TermTable {model} {view} {address} {id} {book} onstart={start} ondates={() => (dialog = 'dates')} />
+    <TermTable {model} {view} {address} {id} {book} {attendance} onstart={start} ondates={() => (dialog = 'dates')} />
     {#if mayEdit && !isUnderWay}
       <div class="unit"><AddUnit {model} {view} {isSpare} /></div>
     {/if}

@@ -15,7 +15,7 @@
   import { heldMeetingTime } from '#client/class/base/dates.ts';
   import { hidden } from '#client/class/base/hidden.svelte.ts';
   import { columnOf } from '#client/class/marks/attendance.ts';
-  import { meetingAttendance, sparesAbsentees, ticketSpread } from '#client/class/marks/results/results.ts';
+  import { sparesAbsentees, ticketSpread, type AttendanceCount } from '#client/class/marks/results/results.ts';
   import SpreadChart from '#client/class/marks/SpreadChart.svelte';
   import { meetingTitle } from '#client/class/meetings/meeting-list.ts';
   import { meetingSections, plannedDay, sittingsSoFar, sittingStatusOf } from '#client/class/meetings/term.ts';
@@ -32,6 +32,7 @@
     summary: MeetingSummary;
     meeting: number;
     book: Gradebook | null;
+    came: AttendanceCount | undefined;
     games: number;
     results: GameResultsView['meetings'][number] | undefined;
     /** `planned`: the meeting's time, if it is still to come. */
@@ -40,7 +41,7 @@
     ondates: () => void;
     onhomework: () => void;
   }
-  let { model, view, address, id, summary, meeting, book, games, results, homework, onstart, ...menu }: Props =
+  let { model, view, address, id, summary, meeting, book, came, games, results, homework, onstart, ...menu }: Props =
     $props();
 
   const FEW_SECTIONS = 2;
@@ -53,7 +54,6 @@
   const hasBegun = $derived(sittingsSoFar(view).some((one) => one.held && one.meeting === meeting));
   const isLive = $derived(sections.length === 0 && sittingStatusOf(view, { meeting, section: null }) === 'live');
   const day = $derived(began === null ? plannedDay(summary, null) : heldMeetingTime(began, dates));
-  const came = $derived(book && meetingAttendance(view, book, meeting));
   const ticket = $derived(book && !hidden.outcomes ? ticketSpread(book, { meeting, section: null }) : null);
   /** Once more than a few sections have all met, their total is enough. The meeting's page has each. */
   const listed = $derived(sections.length > FEW_SECTIONS && sections.every(isSettled) ? [] : sections);
@@ -103,7 +103,7 @@
   <td class="came" colspan={hasBegun ? 1 : 4 - titleColumns}>
     {#if isLive}
       <span class="chip soft-good">{m.meetings_live()}</span>
-    {:else if came !== null && came.all > 0}
+    {:else if came}
       <button class="bare-button text-button" onclick={showAttendance}>{m.meetings_came(came)}</button>
     {/if}
     {#if listed.length > 0}

@@ -13,6 +13,7 @@
   import HomeworkCell from '#client/class/homework/HomeworkCell.svelte';
   import HomeworkForms from '#client/class/homework/HomeworkForms.svelte';
   import AttemptsDownload from '#client/class/marks/exports/AttemptsDownload.svelte';
+  import type { AttendanceCount } from '#client/class/marks/results/results.ts';
   import { homeworkAfter, latestMeeting, meetingSections, type HomeworkView } from '#client/class/meetings/term.ts';
   import TermRow from './TermRow.svelte';
 
@@ -21,10 +22,11 @@
     /** The id of its heading. The button that opens a meeting has this id, a hyphen and the meeting's key. */
     id: string;
     book: Gradebook | null;
+    attendance: ReadonlyMap<number, AttendanceCount> | null;
     onstart: (meeting: MeetingSummary, section?: Section) => void;
     ondates: () => void;
   }
-  let { model, view, address, id, book, onstart, ondates }: Props = $props();
+  let { model, view, address, id, book, attendance, onstart, ondates }: Props = $props();
 
   /** The pause before asking again while the server has games left to judge. */
   const JUDGING_MS = 1000;
@@ -85,6 +87,7 @@
         {summary}
         {meeting}
         {book}
+        came={attendance?.get(meeting)}
         games={games.get(meeting)?.length ?? 0}
         results={results.answer?.meetings[meeting]}
         onstart={(section?: Section) => onstart(summary, section)}
