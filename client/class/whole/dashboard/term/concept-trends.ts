@@ -34,11 +34,13 @@ export function protocolTrends<Protocol extends Outlined[number]>(
   protocols: readonly Protocol[],
   weeks: readonly WeekCounts[],
 ): readonly ProtocolTrend<Protocol>[] {
+  const now = weeks.at(-1);
+  if (now === undefined) return [];
   const trends = protocols.flatMap((protocol) => {
-    const concepts = conceptsOf(protocol.outline).filter((concept) => weeks.at(-1)?.concepts[concept]);
+    const concepts = conceptsOf(protocol.outline).filter((concept) => now.concepts[concept]);
     const own = weeks.filter((week) => concepts.some((concept) => conceptWeek(week, concept).wasAsked));
-    const [latest, now] = [own.at(-1), weeks.at(-1)];
-    if (latest === undefined || now === undefined) return [];
+    const latest = own.at(-1);
+    if (latest === undefined) return [];
     const past = own.slice(0, -1);
     const rows = concepts.map((concept) => ({
       concept,
