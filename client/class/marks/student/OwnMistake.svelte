@@ -2,7 +2,8 @@
   import type { ConceptStanding } from '#shared/class/evidence/standing.ts';
   import type { EvidenceView } from '#shared/wire/marks-view.ts';
   import { m } from '#messages';
-  import { misconceptionWords } from '#client/learning/questions/words.ts';
+  import QuestionCard from '#client/learning/questions/QuestionCard.svelte';
+  import { misconceptionWords, questionWords } from '#client/learning/questions/words.ts';
   import { offeredProtocols } from '#client/protocol.ts';
   import { ruleWords } from '#client/ui/words/by-id.ts';
   import EvidenceList from '../../evidence/EvidenceList.svelte';
@@ -11,12 +12,14 @@
   interface Props {
     standing: ConceptStanding;
     mistake: EvidenceView | undefined;
-    open: boolean;
   }
-  let { standing, mistake, open = $bindable() }: Props = $props();
+  let { standing, mistake }: Props = $props();
 
   const protocols = offeredProtocols();
   const { misconception, rule, missedIn } = $derived(standing);
+
+  /** A wrong answer's consequence takes a search, so the question is drawn only once it has been unfolded. */
+  let open = $state(false);
 </script>
 
 {#if misconception}
@@ -25,14 +28,22 @@
   <p>{m.own_standing_broke({ rule: ruleWords(rule) })}</p>
 {/if}
 {#if mistake && missedIn}
+  {const { source } = $derived(mistake)}
   {const work = $derived(
     'meeting' in missedIn ? m.term_meeting(missedIn) : m.term_homework({ number: missedIn.assignment }),
   )}
   <details bind:open>
     <summary class="unfolds muted">
-      {(mistake.source.kind === 'move' ? m.own_standing_move : m.own_standing_answer)({ work })}
+      {(source.kind === 'move' ? m.own_standing_move : m.own_standing_answer)({ work })}
     </summary>
-    <!-- The sentence above has said what the student believes. -->
-    {#if open}<EvidenceList evidence={[{ ...mistake, misconception: null }]} isBare />{/if}
+    {#if open && source.kind !== 'move' && source.answered !== null}
+      {const { question, option } = $derived(source.answered)}
+      <div class="stack-2 one-column">
+        <p class="bold breaks">{questionWords(protocols, question)}</p>
+        <QuestionCard {question} answer={option} onanswer={() => undefined} />
+      </div>
+    {:else if open}
+      <EvidenceList evidence={[mistake]} isBare />
+    {/if}
   </details>
 {/if}

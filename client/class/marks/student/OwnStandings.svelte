@@ -43,7 +43,7 @@
 </script>
 
 {#snippet heading(standing: Standing)}
-  <svelte:element this={`h${level + 1}`} class="eyebrow" id="{uid}-{standing}">
+  <svelte:element this={`h${level + 1}`} class="bold" id="{uid}-{standing}">
     {capitalised(STANDING_WORDS[standing]())}
   </svelte:element>
 {/snippet}
@@ -71,11 +71,11 @@
       <div class="stack-1 one-column">
         {@render heading('needs-work')}
         <ul class="stack-2 one-column" aria-labelledby="{uid}-needs-work">
-          {#each needs as concept, i (concept)}
+          {#each needs as concept (concept)}
             {const standing = $derived(standings[concept])}
-            <li class="card stack-2 one-column">
+            <li class="need framed stack-1 one-column">
               {@render row(concept, 'needs-work')}
-              {#if standing && !isAsked}<OwnMistake {standing} mistake={mistakes[concept]} open={i === 0} />{/if}
+              {#if standing && !isAsked}<OwnMistake {standing} mistake={mistakes[concept]} />{/if}
             </li>
           {/each}
         </ul>
@@ -104,8 +104,8 @@
 {/if}
 
 <style>
-  .card {
-    padding: var(--s-3);
+  .need {
+    padding: var(--s-2) var(--s-3);
   }
   .name {
     flex: 1;
@@ -116,8 +116,9 @@
     flex: none;
   }
   .understood {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--s-1) var(--s-4);
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(9rem, 1fr));
+    gap: var(--s-2) var(--s-3);
+    line-height: 1.25;
   }
 </style>

@@ -123,12 +123,12 @@
           {#if tried.length > 0}
             <div class="stack-1">
               <p class="bold">{m.own_term_that_week()}</p>
-              <ul>
+              <ul class="stack-1">
                 {#each tried as [concept, own] (concept)}
                   {const standing = $derived(own?.standing ?? 'not-met')}
-                  <li>
+                  <li class="row-2">
                     <StandingMark {standing} />
-                    {conceptWords(concept)} <span class="small muted">{STANDING_WORDS[standing]()}</span>
+                    <span>{conceptWords(concept)} <span class="small muted">· {STANDING_WORDS[standing]()}</span></span>
                   </li>
                 {/each}
               </ul>

@@ -37,7 +37,8 @@ test.each([
   ['term', sheet('meeting_1')],
   ['meeting or homework', detailed.join(',')],
 ])('every column of the exported %s is explained, and no other', (_, csv) => {
-  const columns = [...new Set(csv.match(/\w+/g))].sort();
+  // The manual gives one concept's standing as an example.
+  const columns = [...new Set(csv.replaceAll(/\w+_standing/g, 'majorities_standing').match(/\w+/g))].sort();
   // The roster's identifiers are exported only if it has them.
   const isExported = (column = '') => columns.includes(column) || !['id', 'email', 'username'].includes(column);
   expect(tables.map((table) => table.filter(isExported).sort())).toContainEqual(columns);

@@ -228,13 +228,16 @@ describe('as a spreadsheet', () => {
     return records(fileOf('spreadsheet', book, { columns: [book.columns[0]?.id], details }).text);
   }
 
-  test('under today’s scheme, a meeting’s breakdown has the exit ticket’s figures and the grid’s, and no other points', async () => {
+  test('under today’s scheme, a meeting’s breakdown has the exit ticket’s figures and the week’s, and no other points', async () => {
     const byConcept = { choosing: { asked: 9, right: 8, wrong: 1, helped: 0, routine: 7 } };
     const graded = { size: 5, answered: 4, right: 3 };
     const s1 = { ...marksOf(PROTOCOLS), activities: { done: 1, offered: 1 }, byConcept, graded, understanding: 53 };
     const [zoe, ann] = await detailed(TERM, {
       marks: { scheme: 2, marks: { s1 }, counted: { 'r-Ann': 's1' }, sessions: [] },
-      standings: { standings: { 'r-Ann': { choosing: { right: 1, missed: 1 }, chosen: { right: 0, missed: 0 } } } },
+      standings: {
+        standings: { 'r-Ann': { choosing: { right: 9, missed: 1 }, chosen: { right: 2, missed: 0 } } },
+        attempts: { 'r-Ann': { choosing: { right: 1, asked: 2 } } },
+      },
     });
     const blanks = { part_points: '', rounds: '', rounds_acted: '', rules_points: '', rules_broken: '', chosen: '' };
     expect(ann).toMatchObject({ ...blanks, answers_points: '53', answers_right: '3', answers: '5', choosing: '50' });
@@ -260,6 +263,8 @@ describe('as a spreadsheet', () => {
       state: 'active',
       seconds: '90',
       ...Object.fromEntries(CONCEPTS.map((concept) => [concept, ''])),
+      ...Object.fromEntries(CONCEPTS.map((concept) => [`${concept}_standing`, 'not-met'])),
+      choosing_standing: 'needs-work',
       participation: '100',
       understanding: '90',
       weakest: 'choosing',
@@ -276,7 +281,8 @@ describe('as a spreadsheet', () => {
       computed: '33',
       note: "'=Regraded",
     });
-    expect(zoe).toMatchObject({ grade: '0', state: 'absent', status: 'missing' });
+    expect(zoe).toMatchObject({ grade: '0', state: 'absent', status: 'missing', choosing_standing: '' });
+    expect(Object.keys(ann).slice(-CONCEPTS.length - 1, -CONCEPTS.length + 1)).toEqual(['note', 'majorities_standing']);
   });
 
   test('a homework’s export combines the attempts that a student made under different pseudonyms', async () => {

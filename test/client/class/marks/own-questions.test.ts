@@ -105,7 +105,7 @@ test('evidence shows what was asked and answered, with markup as text', async ()
   expect(container.querySelector('img')).toBeNull();
 });
 
-test('a student’s graded questions add up to their mark, and their concepts have the grid’s figures', () => {
+test('a student’s graded questions add up to their mark, and the rest of their answers are listed apart', () => {
   const one = (concept: string | null, outcome: string, graded: boolean) => ({ concept, outcome, graded, source: {} });
   const rows = (evidence: readonly object[], answered: number) => {
     cleanup();
@@ -114,16 +114,14 @@ test('a student’s graded questions add up to their mark, and their concepts ha
       weakest: [],
       graded: { size: 4, answered, right: Math.min(answered, 2) },
     };
-    const standings = { promising: { standing: 'too-little', right: 1, missed: 1 } };
-    const { container } = render(OwnMarks, { work: { marks, standings, evidence, activities: [], sums: [] } });
+    const { container } = render(OwnMarks, { work: { marks, evidence, activities: [], sums: [] } });
     return [...container.querySelectorAll('h2, summary')].slice(1).map(({ textContent }) => textContent.trim());
   };
   const ticket = [one(null, 'right', true), one('promising', 'right', true), one('promising', 'wrong', true)];
   const skipped = one('promising', 'unanswered', false);
   expect(rows([...ticket, skipped, one('promising', 'right', false), one(null, 'wrong', false)], 3)).toEqual([
     'Graded questions 2 of 4 right, 1 not answered',
-    'Where you stand',
-    'Promising Too little evidence · 1 of 2 right',
+    'Not graded 1 of 2 right',
   ]);
   expect(rows([skipped, one('promising', 'unanswered', true)], 0)).toEqual([]);
 });

@@ -45,8 +45,10 @@ const gradebook: Gradebook = {
   ],
 };
 
+const FINE = { ok: true, standings: {}, mistakes: {} };
+
 async function show(rest: Partial<StudentView> = {}, book = gradebook) {
-  const request = vi.fn().mockResolvedValue({ ok: true, gradebook: book, evidence: [] });
+  const request = vi.fn().mockResolvedValue({ ...FINE, gradebook: book, evidence: [] });
   const view = studentView({ homework: [{ assignment: 1, title: 'Week 1', until: null, task }], ...rest });
   const { rerender } = render(OwnTerm, { model: { request }, view });
   const entries = await screen.findAllByRole('listitem');
@@ -71,7 +73,7 @@ test('a student sees overrides beside the computed mark, absences, their own dea
 test('a mark comes with its sum as soon as it is in view, and the work of those further down isn’t fetched', async () => {
   inView(1);
   const sums = [answersSum({ asked: 5, right: 2, wrong: 0 }, false)];
-  const request = vi.fn().mockResolvedValue({ ok: true, gradebook, evidence: [], sums });
+  const request = vi.fn().mockResolvedValue({ ...FINE, gradebook, evidence: [], sums });
   render(OwnTerm, { model: { request }, view: studentView() });
   await screen.findByText('2 ÷ 5 = 40%');
   expect(request.mock.calls.map(([name]) => name)).toEqual(['ownTerm', 'evidence']);
@@ -92,7 +94,7 @@ test('a corrected answer key is announced to the student, and refreshes their ma
   };
   const source = { kind: 'question', answered: { question, option: 'b' }, own: 0 };
   request.mockResolvedValue({
-    ok: true,
+    ...FINE,
     gradebook: {
       ...gradebook,
       rows: gradebook.rows.map((row) => ({
@@ -118,7 +120,7 @@ test('a new stamp refreshes the marks and an open detail, which stays on screen 
   expect(request).not.toHaveBeenCalled();
 
   const adjusted = { meeting_1: { adjustment: { understanding: 93 }, computed } };
-  request.mockResolvedValue({ ok: true, gradebook: withRow({ adjusted }), evidence: [] });
+  request.mockResolvedValue({ ...FINE, gradebook: withRow({ adjusted }), evidence: [] });
   await rerender({ view: { ...view, termStamp: 'new' } });
   await screen.findByText('93');
   expect(request.mock.calls.map(([name]) => name)).toEqual(['ownTerm', 'evidence']);
@@ -128,7 +130,7 @@ test('a new stamp refreshes the marks and an open detail, which stays on screen 
 test('homework turns missing, and loses its button, when its deadline passes', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
   const { request, entries } = await show({}, { ...gradebook, staleIn: 3_600_000 });
-  request.mockResolvedValue({ ok: true, gradebook: withRow({ pending: [] }), evidence: [] });
+  request.mockResolvedValue({ ...FINE, gradebook: withRow({ pending: [] }), evidence: [] });
   await vi.advanceTimersByTimeAsync(3_600_000);
   expect(entries[2].textContent).toMatch('Missing');
   expect(screen.queryByRole('link')).toBeNull();
@@ -148,4 +150,74 @@ test.each([
     { ...gradebook, columns },
   );
   expect(entries[2].textContent).toMatch(words);
+});
+
+const question = generateQuestion('accepting', 'a seed');
+const [[option, misconception]] = Object.entries(question.explanation.misconceptions);
+const STANDINGS = {
+  standings: {
+    promising: { standing: 'understood', right: 3, missed: 15, uncleared: 0, mastered: true },
+    choosing: { standing: 'too-little', right: 1, missed: 0, uncleared: 0 },
+    reporting: { standing: 'needs-work', uncleared: 2, rule: 'G4', missedIn: { meeting: 1 } },
+    accepting: { standing: 'needs-work', uncleared: 5, misconception, missedIn: { assignment: 1 } },
+  },
+  mistakes: {
+    accepting: { concept: 'accepting', outcome: 'wrong', source: { kind: 'question', answered: { question, option } } },
+  },
+};
+
+async function showStandings(rest: Partial<StudentView> = {}) {
+  const request = vi.fn().mockResolvedValue({ ...FINE, ...STANDINGS, gradebook, evidence: [] });
+  render(OwnTerm, { model: { request }, view: studentView(rest) });
+  return within(await screen.findByRole('region', { name: 'Where you stand' }));
+}
+
+test('a student sees each concept that they have met, the worst first, with what they got wrong and no count', async () => {
+  const region = await showStandings();
+  const under = (name: string) =>
+    within(region.getByRole('list', { name }))
+      .getAllByRole('listitem')
+      .map(({ textContent }) => textContent.trim());
+  expect(under('Needs work')).toEqual([
+    expect.stringMatching(/^Accepting.*You seem to believe that .*Your answer · Homework 1$/s),
+    expect.stringMatching(/^Reporting.*You broke the rule/s),
+  ]);
+  expect(under('Too little evidence')).toEqual([expect.stringContaining('Picking the time')]);
+  expect(under('Understood')).toEqual(['Promising']);
+
+  const mistake = region.getByRole<HTMLDetailsElement>('group');
+  mistake.open = true;
+  await fireEvent(mistake, new Event('toggle'));
+  expect(await region.findByLabelText(/\(your answer\)/)).toBeTruthy();
+});
+
+test('one press practises a concept, in unfinished homework if there is some', async () => {
+  const on = (assignment: number, concept: string) => ({
+    assignment,
+    task: { kind: 'questions', concepts: [concept] },
+  });
+  const region = await showStandings({ homework: [{ ...on(1, 'accepting'), finished: true }, on(2, 'reporting')] });
+  expect(region.getAllByRole('link').map((link) => link.getAttribute('href'))).toEqual([
+    '/practice?concept=accepting',
+    expect.stringMatching(/^\/class\/\w+\/assignment\/2$/),
+    '/practice?concept=choosing',
+  ]);
+});
+
+test('a student’s mistakes and practice stay hidden while the class is being asked a question', async () => {
+  const region = await showStandings({ discussion: studentDiscussion(question) });
+  expect(region.getByText('Accepting')).toBeTruthy();
+  expect(region.queryByText(/You seem to believe|Your answer|Practise/)).toBeNull();
+});
+
+test('a past meeting shows where the student stood then, on the concepts that it asked about', async () => {
+  const { request, view, rerender } = await show();
+  const source = { kind: 'question', answered: null };
+  const evidence = [{ concept: 'reporting', outcome: 'wrong', graded: true, misconception: null, source }];
+  request.mockImplementation(async (name) =>
+    name === 'ownTerm' ? { ...FINE, gradebook: withRow({}) } : { ...FINE, ...STANDINGS, evidence },
+  );
+  await rerender({ view: { ...view, termStamp: 'new' } });
+  const heading = await screen.findByText('Where you stood at the end of that week');
+  expect(heading.nextElementSibling.textContent.trim()).toBe('Reporting · needs work');
 });

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
 import { evolveClass } from '#shared/class/whole/class.ts';
-import { accepted, entry, TermClass } from '../../../../support/term-class.ts';
+import { accepted, DAY, entry, TermClass } from '../../../../support/term-class.ts';
 
 const questions = [1, 2, 3, 4, 5].map((number) => ({
   text: `Question ${number}`,
@@ -39,13 +39,13 @@ async function answerAs(name, option) {
 /** All that a student can learn about their work in the first meeting. */
 async function seenBy(token) {
   const { quiz, marks, student } = await term.enter(token);
-  const { gradebook } = accepted(await term.phone.request('ownTerm', {}));
+  const { gradebook, standings, mistakes } = accepted(await term.phone.request('ownTerm', {}));
   const [row] = gradebook.rows;
   const evidence = [];
   for (const who of [student, row.record])
     evidence.push(accepted(await term.phone.request('evidence', { scope: { meeting: 1 }, who })));
   const shown = quiz && { right: quiz.right, question: quiz.current?.question };
-  return { quiz: shown, marks, evidence, columns: gradebook.columns, cells: row.marks };
+  return { quiz: shown, marks, evidence, columns: gradebook.columns, cells: row.marks, standings, mistakes };
 }
 
 async function isSealedFor(token) {
@@ -203,4 +203,24 @@ describe('in homework', () => {
     const { standings } = await term.instructor.request('standings', { scope: { assignment: 1 }, forPractice: true });
     expect(Object.values(standings)).toEqual([{}]);
   });
+});
+
+test('sealed homework enters a student’s own standings when its deadline passes, although nothing else has happened', async () => {
+  const token = await term.attend('Ann');
+  await term.teach({ type: 'assign', task: { kind: 'own', questions }, title: null, until: term.now + DAY });
+  const sheet = { code: term.code, assignment: 1, token: accepted(await term.begin(1, { as: token })).token };
+  for (let left = 2; left > 0; left -= 1) {
+    const { worksheet } = accepted(await term.phone.request('worksheet', { ...sheet, command: { type: 'pose' } }));
+    const command = { type: 'pick', question: worksheet.quiz.current.id, option: WRONG };
+    accepted(await term.phone.request('worksheet', { ...sheet, command }));
+  }
+  await term.step('ticket');
+  const seen = async () => {
+    const { marks } = await term.enter(token);
+    const { standings, mistakes } = accepted(await term.phone.request('ownTerm', {}));
+    return [marks.weakest, standings.majorities?.standing, mistakes.majorities?.source.own];
+  };
+  expect(await seen()).toEqual([[], undefined, undefined]);
+  term.now += 2 * DAY;
+  expect(await seen()).toEqual([['majorities'], 'needs-work', 1]);
 });

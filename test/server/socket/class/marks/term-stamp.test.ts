@@ -76,6 +76,10 @@ test.each([
     'a past deadline that is moved',
     () => term.teach({ type: 'set-assignment', assignment: 2, open: true, until: DAY }),
   ],
+  [
+    'homework that is filed under another meeting',
+    () => term.teach({ type: 'move-assignment', assignment: 1, meeting: 2 }),
+  ],
   ['deleted homework', () => term.teach({ type: 'drop-assignment', assignment: 2 })],
 ])('%s changes everybody’s stamp', async (_, change) => {
   expect(await whoseStampsChange(change)).toEqual(['Ann', 'Bo']);
