@@ -15,7 +15,8 @@
   import { classProtocols, loadedProtocolOf } from '../class/base/class-protocols.ts';
   import TeachTab from '../class/whole/dashboard/TeachTab.svelte';
   import RoomFull from '../class/meetings/rooms/RoomFull.svelte';
-  import StudentMarks from '../class/marks/gradebook/StudentMarks.svelte';
+  import Seating from '../class/meetings/rooms/Seating.svelte';
+  import SeatingLink from '../class/meetings/rooms/SeatingLink.svelte';
   import StudentsTab from '../class/whole/dashboard/students/StudentsTab.svelte';
   import MarksTab from '../class/whole/dashboard/MarksTab.svelte';
   import { m } from '#messages';
@@ -36,9 +37,8 @@
   import WayBackIn from '../class/people/access/WayBackIn.svelte';
   import DamagedRecords from '../class/people/records/DamagedRecords.svelte';
   import RecordNotices from '../class/people/records/RecordNotices.svelte';
-  import type { StudentFilter } from '../class/whole/dashboard/students/student-list.ts';
   import { rehearsalOf } from '../class/meetings/rehearsal/rehearsal.ts';
-  import { gameWords } from '../class/meetings/games/session-words.ts';
+  import { playedGameTitle } from '../class/meetings/games/session-words.ts';
   import { DashboardAddress } from '../class/base/dashboard-address.ts';
   import { provideCast } from '../ui/parts/cast.ts';
   import { listed } from '../ui/words/text.ts';
@@ -71,8 +71,6 @@
   provideClassReplays(model);
   onDestroy(() => model.closeWhenAnswered());
 
-  let filter = $state<StudentFilter>('all');
-
   const view = $derived(model.view?.role === 'instructor' ? withRosterNames(model.view) : null);
   provideCast(() => view?.settings.room ?? {});
   const title = $derived(view?.name ?? m.dashboard_title({ code: formatCode(credential.code) }));
@@ -93,11 +91,6 @@
     return room === null ? model.debrief : model.rooms.get(room)?.debrief;
   }
 
-  function nameOf(session: string): string {
-    const game = view?.played.find((one) => one.session === splitInstanceId(session).game);
-    return view && game ? gameWords(game, view) : '';
-  }
-
   function lead(session: string, room: string | null, from?: DebriefPosition): void {
     debriefOf(room)?.begin(firstDebriefCursor(session, from));
     address.lead(session);
@@ -107,11 +100,6 @@
     if (view === null) return;
     const summary = view.meetings[view.meeting - 1];
     edited = summary && { ...summary, steps: view.agenda.steps };
-  }
-
-  function review(): void {
-    filter = 'review';
-    address.tab = 'students';
   }
 
   /** When the class goes to another step, the page stops presenting the previous step's game. */
@@ -130,10 +118,10 @@
   });
 
   const tab = $derived(address.tab);
+  // A refusal is about the tab on which it came.
   $effect(() => {
+    void tab;
     model.refusal = null;
-    // Resets the filter, which would otherwise hide students later for no visible reason.
-    if (tab !== 'students') filter = 'all';
   });
 
   const name = $derived(view?.name ?? '');
@@ -159,6 +147,13 @@
     <WayBackIn {model} {view} {credential} />
     <OpenAtPublicUrl {credential} />
   {/if}
+{/snippet}
+
+{#snippet betweenMeetings()}
+  {#if view && !view.otherSection}
+    <p><SeatingLink {view} /></p>
+  {/if}
+  {@render access()}
 {/snippet}
 
 {#if trouble === 'removed' || trouble?.code === 'bad-token'}
@@ -204,7 +199,7 @@
         <Notice icon="warn">{m.material_too_early({ day: fullDayWords(earliestExpiry(keptDays)) })}</Notice>
       {/if}
       <DashboardNotices {model} {view} />
-      <RecordNotices {model} {view} onreview={review} />
+      <RecordNotices {model} {view} onreview={() => address.showStudents({ filter: 'review' })} />
       <div
         class={['panel no-outline', !isPresenting && 'padded']}
         id="{uid}-panel"
@@ -218,7 +213,7 @@
             <LeadDebrief
               {debrief}
               session={presented.session}
-              name={nameOf(presented.session)}
+              name={playedGameTitle(view, splitInstanceId(presented.session).game)}
               isNameless={hidden.names}
               onleave={() => address.leadNoMore()}
             />
@@ -230,8 +225,10 @@
             bind:opened={address.room}
             onlead={(session: string) => lead(session, address.room)}
           />
+        {:else if address.showsSeating && !view.otherSection}
+          <Seating {model} {view} onclose={() => address.showStep()} />
         {:else if tab === 'teach' && view.recess}
-          <MeetingSummary {model} {view} sitting={view.recess} {access} />
+          <MeetingSummary {model} {view} sitting={view.recess} access={betweenMeetings} />
         {:else if tab === 'teach' && view.otherSection}
           <p class="readable">{m.team_other_section()}</p>
           <p><button class="button primary" onclick={() => (address.tab = 'meetings')}>{m.team_start_own()}</button></p>
@@ -252,12 +249,10 @@
             onlead={(session: string, from?: DebriefPosition) => lead(session, null, from)}
           />
         {:else if tab === 'students'}
-          <StudentsTab {model} {view} bind:filter>
-            {#snippet marks(record: string)}<StudentMarks {model} {view} {record} />{/snippet}
-          </StudentsTab>
+          <StudentsTab {model} {view} {address} />
         {:else if tab === 'marks'}
           {#if rehearsalOf(view) === undefined}<WayBackIn {model} {view} {credential} onlyIfUrgent />{/if}
-          <MarksTab {model} {view} bind:openedId={address.column} />
+          <MarksTab {model} {view} {address} />
         {:else}
           <SettingsTab {model} {view} {credential} {oncredential} />
         {/if}

@@ -1,5 +1,6 @@
 /** Stores the current tab and the open room, meeting or column in the URL, so they survive a reload and Back. */
 import { goBack, queryParam, setTabQuery } from '../../platform/browser/navigation.ts';
+import { RECAP_FIELDS } from './recap-path.ts';
 import type { MeetingKey } from '#shared/class/meetings/meeting.ts';
 
 export const TABS = ['teach', 'meetings', 'students', 'marks', 'settings'] as const;
@@ -8,7 +9,6 @@ export type DashboardTab = (typeof TABS)[number];
 /** Maps tab names from earlier releases, which bookmarks may still use, to current tabs. Other names open the first tab. */
 const FORMER_TABS = new Map<string | null, DashboardTab>([
   ['people', 'students'],
-  ['seats', 'students'],
   ['lessons', 'meetings'],
   ['sessions', 'meetings'],
 ]);
@@ -47,6 +47,11 @@ export class DashboardAddress {
   /** Changing the tab keeps the open room open. */
   set tab(tab: DashboardTab) {
     this.#show(tab, this.room);
+  }
+
+  /** The Teach tab shows the seating in place of the current step. */
+  get showsSeating(): boolean {
+    return queryParam('tab') === 'seats';
   }
 
   get room(): string | null {
@@ -99,12 +104,8 @@ export class DashboardAddress {
   }
 
   get #openMeeting(): Readonly<Record<string, string>> {
-    const { meeting, sitting, section } = this;
-    return {
-      ...meetingField(meeting),
-      ...(section !== null && { section }),
-      ...(sitting !== null && { sitting: String(sitting) }),
-    };
+    const fields = ['meeting', 'section', 'sitting', ...RECAP_FIELDS].map((name) => [name, queryParam(name)] as const);
+    return Object.fromEntries(fields.flatMap(([name, value]) => (value === null ? [] : [[name, value]])));
   }
 
   /** The id of the gradebook's column that is open on the Marks tab. */
@@ -133,7 +134,7 @@ export class DashboardAddress {
     void setTabQuery(this.#code, query, this.tab === 'students');
   }
 
-  /** Shows the class's current step, closing any room or debrief that covers it. */
+  /** Shows the class's current step, closing the room, seating or debrief that covers it. */
   showStep(): void {
     this.#show('teach', null);
   }

@@ -1,4 +1,5 @@
 /** The fields, commands and events of the class's people. Names are stored elsewhere, in the students' records. */
+import type { ClassPast } from '../base/past.ts';
 import type { Decision } from '../base/decision.ts';
 import type { ClassPart } from '../base/part.ts';
 import type { Colleague } from './team.ts';
@@ -57,6 +58,7 @@ export interface TeamDeclaration {
     readonly rehearsal: RehearsalStatus | null;
     /** When a rehearsal that was opened without a password is deleted, in milliseconds since 1970. */
     readonly trialEnds?: number;
+    readonly past?: ClassPast;
   };
   /** Does nothing in a real class. */
   commands: { readonly type: 'end-rehearsal' };

@@ -7,6 +7,7 @@ import type { MeetingsCommand, MeetingsInternalCommand, MeetingsContext } from '
 import type { HomeworkCommand, HomeworkInternalCommand } from '../homework/types.ts';
 import type { MarksCommand, MarksInternalCommand, MarksContext } from '../marks/types.ts';
 import type { MaterialCommand } from '../material/types.ts';
+import type { ClassPast } from '../base/past.ts';
 import type { ClassPart } from '../base/part.ts';
 import type { ClassSettings } from '../meetings/rooms/types.ts';
 import type { StoredStep } from '../meetings/agenda/agenda.ts';
@@ -36,7 +37,9 @@ export type ClassDecision = Decision<ClassEvent>;
 export type WholePart<Declaration> = ClassPart<Declaration, ClassState, ClassEvent, MeetingsContext>;
 
 /** What the host has gathered for a decision, for any subject. */
-export type ClassContext = DecisionContext & Pick<MeetingsContext, 'discussed'> & Pick<MarksContext, 'recalled'>;
+export type ClassContext = DecisionContext &
+  Pick<MeetingsContext, 'discussed' | 'tallies'> &
+  Pick<MarksContext, 'recalled'>;
 
 export interface OpeningDeclaration {
   internalCommands: {
@@ -48,6 +51,7 @@ export interface OpeningDeclaration {
     readonly agenda?: readonly StoredStep[] | undefined;
     readonly rehearsal?: boolean | undefined;
     readonly trialEnds?: number | undefined;
+    readonly past?: ClassPast | undefined;
   };
   events:
     /** `link` and `passphrase` are hashes of the credentials for the instructor's dashboard. */
@@ -57,6 +61,8 @@ export interface OpeningDeclaration {
       readonly link: string;
       readonly passphrase: string;
       readonly settings: ClassSettings;
+      /** The log continues this past, so its fold begins with that one's state. */
+      readonly past?: ClassPast;
     };
 }
 

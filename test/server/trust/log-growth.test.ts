@@ -471,10 +471,12 @@ describe('in a class', () => {
       discussion: null,
       shortlist: null,
       recap: null,
+      gameResults: null,
       reason: null,
       showReason: null,
       ticketAnswers: null,
       standings: null,
+      trend: null,
       studentWork: null,
       claim: async (i) => {
         await guest.request('claim', { code: room, name: 'guest', token: newToken(), again: false });

@@ -94,6 +94,7 @@ const playing: Trade = async (client, socket, i) => {
   await client.ask(socket, 'follow', { stance: 'follows' });
   await client.ask(socket, 'debrief', {});
   await client.post('shares/offer', JSON.stringify({ code, token, session }));
+  await client.post('shares/titles', JSON.stringify({ code, token, sessions: [session] }));
   const { link } = await client.post('shares', JSON.stringify({ code, token, session, seat: null, days: 1 }));
   await client.post('shared', JSON.stringify({ link }));
 };
@@ -152,6 +153,7 @@ const teaching: Trade = async (client, socket) => {
   const { links } = await ask('links', {});
   await ask('markHistory', { record: 'r1', column: 'meeting_1' });
   for (const name of ['meeting', 'recap'] as const) await ask(name, { meeting: 1 });
+  await ask('gameResults', {});
   await ask('team', { command: { type: 'invite', token: newToken(), name: 'Tam', role: 'marker', sections: null } });
   await ask('uploads', { command: { type: 'add', title: 'Lab', marks: [{ record: 'r1', mark: 80 }] } });
   await ask('teach', { id: newToken(), command: { type: 'go', from: 1, to: 2 } });

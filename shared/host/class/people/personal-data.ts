@@ -14,10 +14,13 @@ import {
 } from '#shared/class/people/records/records.ts';
 import { isMeetingPseudonym, type Person, type RecordId } from '#shared/class/base/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '#shared/class/people/roster/roster.ts';
+import type { ClassPast } from '#shared/class/base/past.ts';
 import type { PeopleState } from '#shared/class/people/types.ts';
 import { registerFromRows, rowsOfRegister } from '#shared/class/people/records/stored-records.ts';
 import { isNamesake, uniqueName } from '#shared/engine/room/names.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
+import type { Store } from '../../base/store.ts';
+import { readPast } from '../base/past.ts';
 import { classStream, rosterStream } from '../../base/stream-names.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import type { ClassDeps } from '../base/deps.ts';
@@ -62,6 +65,18 @@ export async function readPersonalData(
   await store.setNames(rosterStream(code), rows);
   if (names.damaged.size > 0) await store.setNames(classStream(code), names.intact);
   return { names: names.intact, roster: rows };
+}
+
+/** Each class gets its own copy of the names and records of its past, so that it can change and erase them. */
+export async function personalDataOfPast(store: Store, past: ClassPast): Promise<StoredPersonalData> {
+  const rowsOf = async (part: string) =>
+    new Map((await readPast(store, past, part)).map((line) => JSON.parse(line) as [string, string]));
+  return { names: await rowsOf('names'), roster: await rowsOf('roster') };
+}
+
+export async function storePersonalData(store: Store, code: string, data: StoredPersonalData): Promise<void> {
+  await store.setNames(rosterStream(code), data.roster);
+  await store.setNames(classStream(code), data.names);
 }
 
 export class PersonalData {

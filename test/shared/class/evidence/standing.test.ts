@@ -1,8 +1,11 @@
 /** Where a student stands on a concept, and what that makes of a class. */
 import { describe, expect, test } from 'vitest';
+import { answerEvidence } from '#shared/class/evidence/evidence.ts';
+import { attemptsIn, attemptsOfTrails, withAttempts } from '#shared/class/evidence/first-attempts.ts';
+import { conceptsNeedingWork, needOf, needsPractice, standingsOf, withStage } from '#shared/class/evidence/standing.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
-import { carriedAfter, conceptsNeedingWork, needsPractice, standingsOf } from '#shared/class/evidence/standing.ts';
-import { trailsOf } from '#shared/engine/replay/letter-trails.ts';
+import { generateQuestion, versionedSeed } from '#shared/learning/questions/question.ts';
+import { SIDES } from '#shared/protocols/paxos/questions/sides.ts';
 import { ALL_PROTOCOLS as PROTOCOLS } from '#shared/protocols/registry.ts';
 
 /**
@@ -164,7 +167,7 @@ describe('in a later week', () => {
     ['a need stays after one more miss', ['WW', 'W'], { standing: 'needs-work', missed: 3, missedIn: { meeting: 2 } }],
     ['a need stays after one right answer', ['WW', 'R'], { standing: 'needs-work', missedIn: { meeting: 1 } }],
     ['one miss in each of two weeks is a need', ['RR', 'W', 'W'], { standing: 'needs-work', uncleared: 2 }],
-    ['three right answers clear a need, even a week apart', ['WWW', 'R', 'R', 'R'], { standing: 'understood' }],
+    ['three right answers clear a need, even a week apart', ['WWW', 'R', 'RR'], { standing: 'understood' }],
     ['what was understood stays so without new work', ['RR', ''], { standing: 'understood', untried: true }],
     ['what was understood stays so after one miss', ['WW', 'RRR', 'W'], { standing: 'understood', uncleared: 1 }],
   ])('%s', (_, weeks, expected) => {

@@ -64,7 +64,7 @@ describe('a student’s standings', () => {
     await reopenFromSnapshot();
     expect(await standingsIn({ meeting: 3 })).toMatchObject({ promising: { standing: 'needs-work' } });
     await settle('r1', 'meeting_1', 's2');
-    expect(await standingsIn({ meeting: 3 })).toEqual({});
+    expect(await standingsIn({ meeting: 3 })).toMatchObject({ promising: { standing: 'understood', missed: 0 } });
   });
 });
 
@@ -74,7 +74,7 @@ test('a meeting’s recap has the mean of the exit tickets that count', async ()
   await term.ticket(known, ALL_RIGHT);
   await term.nextMeeting();
   const { recap } = accepted(await term.instructor.request('recap', { meeting: 1 }));
-  expect(recap.steps.flatMap(({ result }) => result ?? [])).toEqual([{ of: 'ticket', mean: 100 }]);
+  expect(recap.steps.flatMap(({ result }) => result ?? [])).toEqual([{ of: 'ticket', mean: 100, count: 1 }]);
 });
 
 describe('the dashboard', () => {
@@ -113,6 +113,15 @@ describe('the dashboard', () => {
     await term.teach({ type: 'advance-discussion', discussion: 1, stage: 'revealed', skip: true });
     const { first, outcome } = (await term.enter(unknown)).discussion;
     expect([first, outcome.first]).toEqual([other, { [own]: 1 }]);
+
+    async function pastVotes() {
+      const { recap } = accepted(await term.instructor.request('recap', { meeting: 1 }));
+      const { meeting } = accepted(await term.instructor.request('meeting', { meeting: 1 }));
+      return [recap.steps.find(({ kind }) => kind === 'vote').result.rounds[0].all, meeting.votes[0].first];
+    }
+    expect(await pastVotes()).toEqual([1, { [own]: 1 }]);
+    await term.nextMeeting();
+    expect(await pastVotes()).toEqual([1, { [own]: 1 }]);
   });
 
   test('counts a student once who solves the warm-up on two devices', async () => {
