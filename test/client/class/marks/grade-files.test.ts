@@ -29,9 +29,11 @@ function exported(format: 'moodle' | 'canvas', ...rows: readonly GradebookRow[])
   return { lines, omitted: omissions.map(({ row: { name }, why }) => `${name}: ${why}`) };
 }
 
+const NO_DETAILS = { columns: [], cellsOf: () => ({}) };
+
 test.each([
   ['spreadsheet', {}],
-  ['spreadsheet', { details: { columns: [], cellsOf: () => ({}) } }],
+  ['spreadsheet', { details: { ...NO_DETAILS, standings: NO_DETAILS } }],
   ['moodle', {}],
   ['canvas', {}],
 ])('rows keep the roster’s order: %s %o', (format, rest) => {

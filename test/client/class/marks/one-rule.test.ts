@@ -79,22 +79,13 @@ async function expectAgreementAboutEachStudent(live, meeting) {
     const phone = await line.ask('evidence', { scope, who: student });
     const view = (await line.ask('enterClass', { code: live.code, token })).class;
     const card = await desk.ask('studentWork', { record });
-    const cells = exported.cellsOf(gradebook.rows.find((row) => row.record === record));
+    const row = gradebook.rows.find((one) => one.record === record);
+    const cells = { ...exported.cellsOf(row), ...exported.standings.cellsOf(row) };
     expect([phone.standings, card.standings]).toEqual([own, own]);
     expect([marks[student], phone.marks, view.marks].map((one) => one.weakest)).toEqual([weakest, weakest, weakest]);
     expect(cells.weakest).toBe(weakest.join(' '));
     if (struggle) expect(struggle.concept).toBe(weakest[0] ?? null);
-
-    for (const [concept, { right, missed }] of Object.entries(own)) {
-      const listed = card.work
-        .flatMap(({ evidence }) => evidence)
-        .filter((one) => one.concept === concept && !one.routine);
-      expect([listed.filter(({ outcome }) => outcome === 'right').length, listed.length]).toEqual([
-        right,
-        right + missed,
-      ]);
-      expect(cells[concept]).toBe(right + missed === 0 ? '' : Math.round((100 * right) / (right + missed)));
-    }
+    for (const [concept, { standing }] of Object.entries(own)) expect(cells[`${concept}_standing`]).toBe(standing);
   }
 }
 

@@ -99,7 +99,7 @@ test('students who were not given the homework are neither missing nor zero, in 
       .text.split('\r\n')
       .find((line) => /^(Bo|2),/.test(line));
   expect(lineOfBo({})).toBe('Bo,2,,,100,,,,unassigned,,');
-  expect(lineOfBo({ details })).toMatch(/^Bo,2,,,unassigned,+unassigned,,$/);
+  expect(lineOfBo({ details })).toMatch(/^Bo,2,,,unassigned,+unassigned,,(,[a-z-]+)+$/);
   expect(lineOfBo({ format: 'moodle' })).toBe('2,');
   expect(lineOfBo({ format: 'canvas' })).toBe('Bo,,2,2,,EX');
 });
