@@ -31,11 +31,12 @@ function begin(turn: Turn, clock: Turns): void {
   });
 }
 
-/** Passes each line or event of a log to `take`, and yields to the event loop between steps. */
+/** Passes each line or event of a log to `take`, and yields to the event loop between steps. `weight` is the work for one, in events. */
 export async function inSteps<Line extends string | object>(
   lines: readonly Line[],
   clock: Turns,
   take: (line: Line, i: number) => void,
+  weight = 1,
 ): Promise<void> {
   const turn = turns.get(clock) ?? { size: 0, isScheduled: false, held: 0, waiting: [] };
   turns.set(clock, turn);
@@ -46,7 +47,7 @@ export async function inSteps<Line extends string | object>(
       begin(turn, clock);
       if (turn.size >= STEP) await new Promise<void>((resolve) => turn.waiting.push(resolve));
       take(line, i);
-      turn.size += lengthOf(line) + EVENT;
+      turn.size += lengthOf(line) + weight * EVENT;
     }
   } finally {
     turn.held -= held;

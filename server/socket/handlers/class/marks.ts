@@ -43,6 +43,9 @@ import type { RuleBreak } from '#shared/class/marks/games/activity-by-person.ts'
 import { playersIn } from './meetings.ts';
 import { EVERY_COLUMN, type MarkChange } from '#shared/class/people/records/mark-history.ts';
 
+/** A cell of the gradebook takes about this share of the time that reading an event does. */
+const CELL_WEIGHT = 1 / 4;
+
 export const MARKS_HANDLERS = {
   marks: asInstructor(async (classroom, { scope }, { sees, deps }) => {
     const { protocols } = classroom;
@@ -122,7 +125,7 @@ export const MARKS_HANDLERS = {
     const { students, rowOf, ...book } = await gradebookIn(classroom);
     const rows: GradebookRow[] = [];
     const seen = students.filter(({ record }) => sees(record));
-    await inSteps(seen, deps.clock, (student) => rows.push(rowOf(student)));
+    await inSteps(seen, deps.clock, (student) => rows.push(rowOf(student)), book.columns.length * CELL_WEIGHT);
     return { ok: true, gradebook: { ...book, rows } };
   }),
 
