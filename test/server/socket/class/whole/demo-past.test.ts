@@ -111,6 +111,7 @@ test('the students of the past come back as themselves, and a visitor can join b
     ['Ada', true],
     ['Ms Wu', false],
   ]);
+  expect(view.students[0].student).toBe('s1');
   expect(view.absent).toHaveLength(23);
 });
 
@@ -179,5 +180,6 @@ test('a demonstration that is long enough for a snapshot takes none, since that 
   }
   await server.restart();
   expect((await enter(server, desk.credential)).view.name).toBe('Name 199');
+  await server.restart();
   expect((await server.store.names(snapshotStream(desk.credential.code))).size).toBe(0);
 });
