@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { GameResult } from '#shared/class/meetings/rooms/game-result.ts';
   import type { PlayedGame } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
@@ -16,12 +15,10 @@
   }
   let { games, size, onreplay }: Props = $props();
 
+  const ICONS = { agreed: 'check', broken: 'warn', failed: 'close' } as const;
+
   const replays = providedReplays();
 </script>
-
-{#snippet icon(result: GameResult)}
-  {#if result === 'failed'}<span class="ring"></span>{:else}<Icon name={result === 'agreed' ? 'check' : 'warn'} />{/if}
-{/snippet}
 
 <p class={['earlier small', `on-${size}`]}>
   <span class={size === 'medium' ? 'muted' : 'hidden'}>{m.board_earlier()}</span>
@@ -31,7 +28,7 @@
     {const label = $derived(m.board_earlier_game({ kind, number, result }))}
     {const look = $derived({ 'soft-good': result === 'agreed', 'soft-bad': result === 'broken' })}
     {#if size === 'compact'}
-      <span class={['chip', look]} role="img" aria-label={label} title={label}>{@render icon(result)}</span>
+      <span class={['chip', look]} role="img" aria-label={label} title={label}><Icon name={ICONS[result]} /></span>
     {:else}
       <button
         class={['chip', look]}
@@ -39,7 +36,7 @@
         title={label}
         onclick={async () => onreplay((await replays(session)?.(0)) ?? null)}
       >
-        {@render icon(result)}{result === 'broken' ? m.board_earlier_broken({ kind, number }) : number}
+        {#if result !== 'failed'}<Icon name={ICONS[result]} />{/if}{m.board_earlier_brief({ kind, number, result })}
       </button>
     {/if}
   {/each}
@@ -57,14 +54,7 @@
   .chip {
     gap: 1px;
     min-height: 1.5rem;
-    padding: 0 0.4em 0 0.3em;
-  }
-  .ring {
-    width: 0.625rem;
-    height: 0.625rem;
-    margin: 0.1875rem;
-    border: 1.5px solid;
-    border-radius: 50%;
+    padding: 0 0.4em;
   }
   button {
     z-index: 2;

@@ -472,6 +472,11 @@ test('a room’s card shows how its earlier battles went, unless outcomes are hi
   await board([room], [], { played });
   const shown = () => screen.queryAllByRole('button', { name: /^Battle/ }).map(({ title }) => title);
   expect(shown()).toEqual(['Battle 1: agreement broken', 'Battle 2: won', 'Battle 3: not won']);
+  expect(screen.getAllByTitle(/^Battle/).map(({ textContent }) => textContent.trim())).toEqual([
+    'Battle 1 broken',
+    '2',
+    '3: not won',
+  ]);
   setHiddenOnScreen('outcomes', true);
   await settled();
   expect(shown()).toEqual([]);
