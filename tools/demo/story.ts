@@ -24,7 +24,7 @@ const notBegun = { homework: 'not begun' } as const;
 export const STUDENT_WEEKS: readonly (readonly [StudentWeek, StudentWeek])[] = [
   [sound, sound], // Ada
   [careless, sound], // Ben
-  [{ habit: 'choosing' }, { habit: 'choosing', ...begun }], // Cem
+  [{ habit: 'keeps-own' }, { habit: 'keeps-own', ...begun }], // Cem
   [sound, sound], // Dara
   [{ habit: 'promising' }, { habit: 'promising', ...begun }], // Eli
   [{ habit: 'promising' }, sound], // Fay
@@ -32,7 +32,7 @@ export const STUDENT_WEEKS: readonly (readonly [StudentWeek, StudentWeek])[] = [
   [{ habit: 'accepting' }, sound], // Hana
   [sound, { ...sound, ...notBegun }], // Ivo
   [{ habit: 'choosing' }, sound], // Jun
-  [{ habit: 'choosing' }, { habit: 'choosing', ...notBegun }], // Kai
+  [{ habit: 'keeps-own' }, { habit: 'keeps-own', ...notBegun }], // Kai
   [sound, sound], // Lea
   [{ habit: 'guesser' }, careless], // Mei
   [{ ...careless, isAbsent: true }, sound], // Nia
@@ -40,7 +40,7 @@ export const STUDENT_WEEKS: readonly (readonly [StudentWeek, StudentWeek])[] = [
   [careless, { ...sound, ...begun }], // Pia
   [sound, sound], // Quinn
   [{ habit: 'knowing' }, sound], // Ravi
-  [{ habit: 'choosing' }, { habit: 'choosing', ...begun }], // Sam
+  [{ habit: 'keeps-own' }, { habit: 'keeps-own', ...begun }], // Sam
   [{ habit: 'reporting' }, sound], // Tara
   [careless, sound], // Uma
   [

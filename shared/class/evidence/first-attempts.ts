@@ -1,7 +1,6 @@
 /** Reduces evidence to what a standing needs, and writes that as the *trail* which stays in the state when the work is shelved. */
 import type { Outlined, Side } from '../../engine/game/outline.ts';
-import type { RuleId } from '../../engine/game/verdict.ts';
-import { sidesOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
+import { sidesOf, type Concept } from '../../learning/questions/concepts.ts';
 import { isUnanswered, optionOf, type Evidence, type Trails } from './evidence.ts';
 import { attemptOutcomeOf } from './work-marks.ts';
 
@@ -40,7 +39,7 @@ export function attemptsIn(protocols: Outlined, evidence: readonly Evidence[]): 
 
 function attemptOf(protocols: Outlined, concept: Concept, one: Evidence): FirstAttempt {
   const isMiss = isMissed(one);
-  const fault: Misconception | RuleId = (one.source.kind === 'move' ? one.source.rule : one.misconception) ?? '';
+  const fault = (one.source.kind === 'move' ? one.source.rule : one.misconception) ?? '';
   const sides = sidesOf(protocols, concept);
   const taken = sideOf(protocols, one);
   const isWrongSide = taken !== null && !one.right && !sides?.isFaultWithin(concept, fault, optionOf(one));

@@ -185,7 +185,8 @@ test('a trail gives back the attempts that were written to it', () => {
     ticket: true,
     source: { ...one.source, option: 'reject-4' },
   }));
-  const [first, second] = [attempts('r.-Ww'), [...attempts('h!R'), ...ticket]];
+  const first = attempts('r.-Ww');
+  const second = [...attempts('h!R'), ...ticket];
   const trails = [first, second].reduce((earlier, one) => withAttempts(earlier, attemptsIn(PROTOCOLS, one)), {});
   expect(attemptsOfTrails(trails)).toEqual(attemptsIn(PROTOCOLS, [...first, ...second]));
 });
