@@ -2,7 +2,8 @@
 import type { RecordId } from '../class/base/people.ts';
 import type { Section } from '../class/base/sections.ts';
 import type { Chronicle } from '../class/recap/types.ts';
-import type { GameResult, GameDigest } from '../class/recap/game-digest.ts';
+import type { GameResult } from '../class/meetings/rooms/game-result.ts';
+import type { GameDigest } from '../class/recap/game-digest.ts';
 import type { TaughtStep } from '../class/recap/taught-steps.ts';
 import type { WorthShowing } from '../class/recap/worth-showing.ts';
 import type { ClassGameEntry } from '../class/meetings/rooms/types.ts';

@@ -4,7 +4,7 @@ import { currentTraits } from '#shared/class/meetings/agenda/step-traits.ts';
 import { scopeOfGame } from '#shared/class/meetings/rooms/games.ts';
 import { sittingOf } from '#shared/class/meetings/sittings.ts';
 import type { Teacher } from '#shared/class/people/team.ts';
-import type { GameResult } from '#shared/class/recap/game-digest.ts';
+import type { GameResult } from '#shared/class/meetings/rooms/game-result.ts';
 import type { RecapState } from '#shared/class/recap/types.ts';
 import type { GameResultsView } from '#shared/wire/recap-view.ts';
 import type { TeamAccess } from '../meetings/team-access.ts';

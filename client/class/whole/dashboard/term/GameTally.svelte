@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GameResult } from '#shared/class/recap/game-digest.ts';
+  import type { GameResult } from '#shared/class/meetings/rooms/game-result.ts';
   import { m } from '#messages';
 
   /** How a meeting's games ended: a tile for each, or a bar if there are many. The words below are the key to the colours. */
