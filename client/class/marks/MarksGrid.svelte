@@ -1,12 +1,8 @@
 <script lang="ts" generics="Row extends GridRow">
   import type { Snippet } from 'svelte';
   import { grouped } from '#shared/class/base/collections.ts';
-  import { identifiersOf } from '#shared/class/people/roster/roster.ts';
   import { plainKey } from '#shared/engine/room/names.ts';
   import { recall, remember } from '../../platform/browser/storage.ts';
-  import { m } from '#messages';
-  import Choice from '../../ui/parts/Choice.svelte';
-  import PersonName from '../../game/room/PersonName.svelte';
   import GridHeadings from './GridHeadings.svelte';
   import {
     sortGridRows,
@@ -16,6 +12,9 @@
     type RowOrder,
   } from '../evidence/grids/row-order.ts';
   import { attachGridKeys } from '../evidence/grids/grid-keys.ts';
+  import { noteTop, PAGE_ROWS } from './grid-layout.ts';
+  import PageChoice from './PageChoice.svelte';
+  import StudentName from './StudentName.svelte';
 
   /** A table with a row for each student. Names and headings stay in view while it scrolls. Its buttons need a `tabindex` of -1. */
   interface Props {
@@ -28,9 +27,6 @@
   }
   let { label, rows, cohort, columns, cells, onstudent }: Props = $props();
 
-  /** Rows per page. With 400 students and 30 columns at once, filtering or opening a dialog takes seconds on a slow machine. */
-  const PAGE = 100;
-
   let chosenOrder = $state.raw<RowOrder<Row>>({
     column: undefined,
     names: recall('name-order') === 'family' ? 'family' : 'name',
@@ -40,25 +36,16 @@
   const order = $derived({ ...chosenOrder, column: columns.find(({ id }) => id === chosenOrder.column?.id) });
 
   let chosenPage = $state(0);
-  const starts = $derived(rows.flatMap((_, i) => (i % PAGE === 0 ? [i] : [])));
-  const start = $derived(starts[chosenPage] ?? 0);
-  const shown = $derived(sortGridRows(rows, order).slice(start, start + PAGE));
+  const page = $derived(chosenPage * PAGE_ROWS < rows.length ? chosenPage : 0);
+  const shown = $derived(sortGridRows(rows, order).slice(page * PAGE_ROWS, (page + 1) * PAGE_ROWS));
 
   /** The rows of a class up to this size shrink to fit the screen. */
   const ONE_SCREEN = 36;
   const namesakes = $derived(grouped(rows, ({ name }) => [plainKey(name ?? '')]));
 
-  /** How far down the page the table begins, and the height of its headings, in pixels. The rows share the rest of the screen. */
-  let top = $state(0);
+  /** The height of the headings, in pixels. The rows share the rest of the screen. */
   let headings = $state(0);
   let isScrolled = $state(false);
-
-  function measureTop(box: HTMLElement): () => void {
-    const observer = new ResizeObserver(() => (top = Math.round(box.getBoundingClientRect().top + scrollY)));
-    observer.observe(document.body);
-    observer.observe(box);
-    return () => observer.disconnect();
-  }
 
   /** A term that is wider than a laptop opens on its latest weeks, while the names and averages stay in view. */
   function scrollToLatest(box: HTMLElement): void {
@@ -72,23 +59,14 @@
   }
 </script>
 
-{#if starts.length > 1}
-  <Choice
-    inline
-    legend={m.book_rows()}
-    options={starts.map((first, page) => [page, `${first + 1}–${Math.min(first + PAGE, rows.length)}`])}
-    value={starts.indexOf(start)}
-    onchange={(page: number) => (chosenPage = page)}
-  />
-{/if}
+<PageChoice count={rows.length} {page} onchange={(i: number) => (chosenPage = i)} />
 <div
   class={['scrolls card', { isScrolled, isLarge: rows.length > ONE_SCREEN }]}
   onscroll={({ currentTarget }) => (isScrolled = currentTarget.scrollLeft > 0)}
   style:--rows={Math.max(1, rows.length)}
   style:--columns={columns.length}
-  style:--top="{top}px"
   style:--headings="{headings}px"
-  {@attach measureTop}
+  {@attach noteTop}
   {@attach scrollToLatest}
 >
   <table role="grid" aria-label={label} {@attach attachGridKeys}>
@@ -100,14 +78,7 @@
         <tr>
           <th scope="row">
             <button tabindex="-1" onclick={() => onstudent(row)}>
-              <PersonName name={row.name} />
-              {#if row.unlisted !== undefined}
-                <span class="small soft-away">{row.dropped ? m.book_dropped() : m.dashboard_unlisted()}</span>
-              {:else if namesakes.get(plainKey(row.name ?? ''))?.length !== 1}
-                <span class="small quiet">
-                  {identifiersOf({ id: null, email: null, username: null, ...row })[0] ?? ''}
-                </span>
-              {/if}
+              <StudentName {row} hasNamesake={namesakes.get(plainKey(row.name ?? ''))?.length !== 1} />
               {#if row.section !== undefined}<bdi class="small quiet" translate="no">{row.section}</bdi>{/if}
             </button>
           </th>
@@ -120,7 +91,7 @@
 
 <style>
   .scrolls {
-    --room: max(100dvh - var(--top) - var(--s-3), 70dvh);
+    --room: max(100dvh - var(--top, 0px) - var(--s-3), 70dvh);
     --least-row: 1.125rem;
     --row: clamp(var(--least-row), (var(--room) - var(--headings) - 2px) / var(--rows), 2.25rem);
     --names: 13.5rem;

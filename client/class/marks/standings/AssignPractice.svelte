@@ -6,12 +6,17 @@
   import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import AssignDialog from '../../homework/assign/AssignDialog.svelte';
-  import { proposedPractice } from '../../homework/practice.ts';
+  import { ownPractice, proposedPractice } from '../../homework/practice.ts';
   import { latestMeeting } from '../../meetings/term.ts';
   import { offeredProtocols } from '#client/protocol.ts';
 
   /** Proposes practice on what was to revisit after `scope`, or is now, for the students who still need it. */
-  let { model, view, scope }: DashboardProps & { scope?: Scope } = $props();
+  interface Props extends DashboardProps {
+    scope?: Scope;
+    /** Proposes this student's own needs instead. */
+    student?: Parameters<typeof ownPractice>[1];
+  }
+  let { model, view, scope, student }: Props = $props();
 
   const protocols = offeredProtocols();
   let proposed = $state.raw<Practice>([]);
@@ -23,6 +28,7 @@
   async function proposal(forPractice: boolean): Promise<Practice | Failure> {
     const then = await standings({ ...(scope && { scope }), forPractice });
     if (!then.ok) return then;
+    if (student) return ownPractice(protocols, student, then.standings);
     const now = scope && then.week < latestMeeting(view) ? await standings({ forPractice }) : then;
     return now.ok ? proposedPractice(protocols, then.standings, now.standings) : now;
   }
@@ -52,7 +58,12 @@
 
 {#if model.may('co-instructor')}
   <p class="line-2">
-    <button class="button" aria-haspopup="dialog" aria-busy={isBusy} onclick={() => void open()}>
+    <button
+      class={['button', { primary: student }]}
+      aria-haspopup="dialog"
+      aria-busy={isBusy}
+      onclick={() => void open()}
+    >
       {m.diagnosis_assign()}
     </button>
     <span class="no-gap" role="status">{said?.() ?? ''}</span>

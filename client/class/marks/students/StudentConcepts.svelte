@@ -10,18 +10,18 @@
   import { conceptTermWords, conceptWords, ruleWords } from '#client/ui/words/by-id.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { LiveQuery } from '../../base/fetched.svelte.ts';
+  import type { GridRow } from '../../evidence/grids/row-order.ts';
   import StandingMark from '../../evidence/StandingMark.svelte';
   import { faultWords, standingSummary } from '../../evidence/standing-words.ts';
   import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
+  import AssignPractice from '../standings/AssignPractice.svelte';
   import StudentWork from '../standings/StudentWork.svelte';
   import ConceptHistory from './ConceptHistory.svelte';
-  import OwnPractice from './OwnPractice.svelte';
-  import type { StudentRow } from './student-columns.ts';
   import TellingMiss from './TellingMiss.svelte';
 
   /** What a student believes: a sentence for each concept that needs work, and for one of them a picture and its weeks. */
   interface Props extends DashboardProps {
-    student: StudentRow;
+    student: GridRow;
     standings: Standings;
     scope: Scope | undefined;
     /** The concepts of the protocol that the table shows, which lead. */
@@ -79,7 +79,7 @@
     <p class="callout">{m.concepts_running({ mistake: ruleWords(rule, 'done') })}</p>
   {/each}
   {#if needs.length > 0 && scope === undefined}
-    <OwnPractice {model} {view} record={student.record} concept={opened} />
+    <AssignPractice {model} {view} student={{ record: student.record, leading: opened }} />
   {/if}
   {#each leading as concept (concept)}
     {@render about(concept)}

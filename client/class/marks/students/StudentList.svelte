@@ -1,4 +1,4 @@
-<script lang="ts" generics="Row extends StudentRow">
+<script lang="ts" generics="Row extends GridRow">
   import { grouped } from '#shared/class/base/collections.ts';
   import type { RecordId } from '#shared/class/base/people.ts';
   import { conceptsNeedingWork } from '#shared/class/evidence/standing.ts';
@@ -7,11 +7,12 @@
   import Icon from '#client/ui/parts/Icon.svelte';
   import { conceptWords } from '#client/ui/words/by-id.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
+  import type { GridRow } from '../../evidence/grids/row-order.ts';
   import StandingMark from '../../evidence/StandingMark.svelte';
   import { STANDING_WORDS } from '../../evidence/standing-words.ts';
   import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
-  import type { StandingsByRecord, StudentRow } from './student-columns.ts';
-  import StudentName from './StudentName.svelte';
+  import type { StandingsByRecord } from './student-columns.ts';
+  import StudentName from '../StudentName.svelte';
 
   /** The table of students on a phone: each one's needs in words, instead of a cell for every concept. */
   interface Props {

@@ -1,4 +1,4 @@
-<script lang="ts" generics="Row extends StudentRow">
+<script lang="ts" generics="Row extends GridRow">
   import { grouped } from '#shared/class/base/collections.ts';
   import type { RecordId } from '#shared/class/base/people.ts';
   import { plainKey } from '#shared/engine/room/names.ts';
@@ -9,13 +9,13 @@
   import { listed } from '#client/ui/words/text.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
   import { attachGridKeys } from '../../evidence/grids/grid-keys.ts';
-  import type { RowOrder } from '../../evidence/grids/row-order.ts';
+  import type { GridRow, RowOrder } from '../../evidence/grids/row-order.ts';
   import StandingMark from '../../evidence/StandingMark.svelte';
   import { STANDING_WORDS, standingSummary } from '../../evidence/standing-words.ts';
   import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
   import { nameWords } from '../../people/student-names.ts';
-  import { type StandingsByRecord, type StudentColumn, type StudentRow } from './student-columns.ts';
-  import StudentName from './StudentName.svelte';
+  import { type StandingsByRecord, type StudentColumn } from './student-columns.ts';
+  import StudentName from '../StudentName.svelte';
 
   type Sorting = Omit<RowOrder<Row>, 'column'> & { readonly by: string | null };
 

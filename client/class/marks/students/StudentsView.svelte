@@ -1,4 +1,4 @@
-<script lang="ts" generics="Row extends StudentRow">
+<script lang="ts" generics="Row extends GridRow">
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { Scope } from '#shared/class/base/activities.ts';
@@ -12,16 +12,17 @@
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { classProtocols } from '../../base/class-protocols.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
-  import { sortGridRows, type RowOrder } from '../../evidence/grids/row-order.ts';
+  import { sortGridRows, type GridRow, type RowOrder } from '../../evidence/grids/row-order.ts';
   import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
   import { nameWords } from '../../people/student-names.ts';
+  import { noteTop, PAGE_ROWS } from '../grid-layout.ts';
+  import PageChoice from '../PageChoice.svelte';
   import {
     conceptColumn,
     conceptsMet,
     needColumn,
     type StandingsByRecord,
     type StudentColumn,
-    type StudentRow,
   } from './student-columns.ts';
   import StudentConcepts from './StudentConcepts.svelte';
   import StudentList from './StudentList.svelte';
@@ -75,9 +76,6 @@
     below,
   }: Props = $props();
 
-  /** Rows per page. With 400 students at once, filtering takes seconds on a slow machine. */
-  const PAGE = 100;
-
   const protocols = classProtocols();
   const uid = $props.id();
   const phone = new MediaQuery('max-width: 36rem');
@@ -113,27 +111,16 @@
     return sortGridRows(rows, { ...sorting, column });
   });
   const student = $derived(picked ?? (staysOpen && laptop.current ? sorted[0] : undefined));
-  const starts = $derived(sorted.flatMap((_, i) => (i % PAGE === 0 ? [i] : [])));
-  const start = $derived.by(() => {
-    const pickedAt = sorted.findIndex(({ record }) => record === picked?.record);
-    return starts[chosenPage ?? Math.floor(pickedAt / PAGE)] ?? 0;
+  const page = $derived.by(() => {
+    const wanted = chosenPage ?? Math.floor(sorted.findIndex(({ record }) => record === picked?.record) / PAGE_ROWS);
+    return wanted > 0 && wanted * PAGE_ROWS < sorted.length ? wanted : 0;
   });
-  const page = $derived(sorted.slice(start, start + PAGE));
+  const onPage = $derived(sorted.slice(page * PAGE_ROWS, (page + 1) * PAGE_ROWS));
 
   function sort(next: typeof sorting): void {
     sorting = next;
     chosenPage = 0;
     remember('name-order', next.names);
-  }
-
-  /** Notices and tools come and go above the table, so its distance from the page's top is measured. */
-  function noteTop(table: HTMLElement): () => void {
-    const observer = new ResizeObserver(() =>
-      table.style.setProperty('--top', `${Math.round(table.getBoundingClientRect().top + scrollY)}px`),
-    );
-    observer.observe(table.parentElement ?? table);
-    observer.observe(document.body);
-    return () => observer.disconnect();
   }
 
   function pick({ record }: Row, concept?: Concept): void {
@@ -163,7 +150,7 @@
 
 <div class={['students', { beside: student && laptop.current }]} {@attach noteTop}>
   <div class="rows stack-2 one-column">
-    {#if groups.length > 1 || starts.length > 1}
+    {#if groups.length > 1 || rows.length > PAGE_ROWS}
       <div class="choices spread wrap-2">
         {#if groups.length > 1}
           <Choice
@@ -174,26 +161,18 @@
             onchange={(id: string | undefined) => (chosenProtocol = id ?? null)}
           />
         {/if}
-        {#if starts.length > 1}
-          <Choice
-            inline
-            legend={m.book_rows()}
-            options={starts.map((first, i) => [i, `${first + 1}–${Math.min(first + PAGE, rows.length)}`])}
-            value={starts.indexOf(start)}
-            onchange={(i: number) => (chosenPage = i)}
-          />
-        {/if}
+        <PageChoice count={rows.length} {page} onchange={(i: number) => (chosenPage = i)} />
       </div>
     {/if}
     {#if rows.length === 0}
       <p class="card pad-4 muted">{m.students_none()}</p>
     {:else if phone.current}
-      <StudentList {label} rows={page} {standings} {running} {remarkOn} onpick={pick} />
+      <StudentList {label} rows={onPage} {standings} {running} {remarkOn} onpick={pick} />
     {:else}
       <StudentTable
         {label}
         {countLabel}
-        rows={page}
+        rows={onPage}
         {cohort}
         {standings}
         concepts={shown}

@@ -2,15 +2,11 @@
 import type { Snippet } from 'svelte';
 import type { RecordId } from '#shared/class/base/people.ts';
 import { needOf, type Standing, type Standings } from '#shared/class/evidence/standing.ts';
-import type { RecordView } from '#shared/class/people/records/records.ts';
 import type { Outlined } from '#shared/engine/game/outline.ts';
 import { conceptsOf, type Concept } from '#shared/learning/questions/concepts.ts';
-import type { GridColumn } from '../../evidence/grids/row-order.ts';
+import type { GridColumn, GridRow } from '../../evidence/grids/row-order.ts';
 
 export type StandingsByRecord = Readonly<Partial<Record<RecordId, Standings>>>;
-
-/** During a meeting, the table has only its students' names. */
-export type StudentRow = Pick<RecordView, 'record' | 'name'> & Partial<RecordView>;
 
 /** A column beside the concepts. */
 export interface StudentColumn<Row> extends Pick<GridColumn<Row>, 'id' | 'name' | 'value'> {
@@ -21,7 +17,7 @@ export interface StudentColumn<Row> extends Pick<GridColumn<Row>, 'id' | 'name' 
 }
 
 /** Sorts first the students who most need work on the `shown` concepts, then on any others, and then those who are behind in their marks. */
-export function needColumn<Row extends StudentRow>(
+export function needColumn<Row extends GridRow>(
   standings: StandingsByRecord,
   shown: readonly Concept[],
   isBehind: (row: Row) => boolean,
@@ -37,7 +33,7 @@ export function needColumn<Row extends StudentRow>(
 
 const WORST_FIRST: readonly Standing[] = ['needs-work', 'too-little', 'understood'];
 
-export function conceptColumn<Row extends StudentRow>(
+export function conceptColumn<Row extends GridRow>(
   concept: Concept,
   standings: StandingsByRecord,
 ): Pick<GridColumn<Row>, 'id' | 'name' | 'value'> {

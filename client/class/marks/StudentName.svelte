@@ -2,10 +2,10 @@
   import { identifiersOf } from '#shared/class/people/roster/roster.ts';
   import { m } from '#messages';
   import PersonName from '#client/game/room/PersonName.svelte';
-  import type { StudentRow } from './student-columns.ts';
+  import type { GridRow } from '../evidence/grids/row-order.ts';
 
   /** A student's name, with whatever sets them apart from a namesake or needs the instructor's review. */
-  let { row, hasNamesake }: { row: StudentRow; hasNamesake: boolean } = $props();
+  let { row, hasNamesake }: { row: GridRow; hasNamesake: boolean } = $props();
 
   const remarks = $derived(
     [
