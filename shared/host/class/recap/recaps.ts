@@ -7,7 +7,8 @@ import { standingsOfWork } from '#shared/class/evidence/standing.ts';
 import type { RecapState } from '#shared/class/recap/types.ts';
 import { workIn } from '#shared/class/evidence/evidence.ts';
 import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';
-import { digestOfGame, type GameDigest, type GameResult } from '#shared/class/recap/game-digest.ts';
+import type { GameResult } from '#shared/class/meetings/rooms/game-result.ts';
+import { digestOfGame, type GameDigest } from '#shared/class/recap/game-digest.ts';
 import {
   conceptsToShow,
   gamesToSearch,
