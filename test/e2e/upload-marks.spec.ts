@@ -55,7 +55,8 @@ test('lab marks are previewed, uploaded again without losing an override, rename
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Paxos lab' })).toBeFocused();
   await press('Back to the gradebook');
-  await press('Paxos lab counts × 2.5');
+  await expect(page.getByRole('columnheader').last()).toContainText('counts × 2.5');
+  await press('Paxos lab');
   await press('Column settings');
   await press('Remove column');
   await page.getByRole('button', { name: /^Yes, delete/ }).press('Enter');

@@ -1,5 +1,5 @@
 <script lang="ts" generics="Row extends GridRow">
-  import type { Snippet } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
   import { grouped } from '#shared/class/base/collections.ts';
   import { identifiersOf } from '#shared/class/people/roster/roster.ts';
   import { plainKey } from '#shared/engine/room/names.ts';
@@ -42,10 +42,17 @@
   let chosenPage = $state(0);
   const starts = $derived(rows.flatMap((_, i) => (i % PAGE === 0 ? [i] : [])));
   const start = $derived(starts[chosenPage] ?? 0);
-  const shown = $derived(sortGridRows(rows, order).slice(start, start + PAGE));
 
   /** The rows of a class up to this size shrink to fit the screen. */
   const ONE_SCREEN = 36;
+  /** A large class's first screen is drawn at once, and the rest of its page after a pause in milliseconds. */
+  const REST_MS = 150;
+  let drawn = $state(ONE_SCREEN);
+  onMount(() => {
+    const timer = setTimeout(() => (drawn = PAGE), REST_MS);
+    return () => clearTimeout(timer);
+  });
+  const shown = $derived(sortGridRows(rows, order).slice(start, start + drawn));
   const namesakes = $derived(grouped(rows, ({ name }) => [plainKey(name ?? '')]));
 
   /** How far down the page the table begins, and the height of its headings, in pixels. The rows share the rest of the screen. */
@@ -121,7 +128,7 @@
 <style>
   .scrolls {
     --room: max(100dvh - var(--top) - var(--s-3), 70dvh);
-    --least-row: 1.125rem;
+    --least-row: 1.0625rem;
     --row: clamp(var(--least-row), (var(--room) - var(--headings) - 2px) / var(--rows), 2.25rem);
     --names: 13.5rem;
     --column: 10.5rem;
@@ -139,7 +146,7 @@
     width: 100%;
     min-width: calc(var(--names) + var(--columns) * var(--column));
     border-spacing: 0;
-    font-size: min(var(--text-2), 0.75 * var(--row));
+    font-size: clamp(var(--text-1), 0.75 * var(--row), var(--text-2));
     line-height: 1.15;
     table-layout: fixed;
   }
