@@ -1,16 +1,10 @@
 <script lang="ts" generics="Row extends GridRow">
-  import type { Snippet } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
   import { grouped } from '#shared/class/base/collections.ts';
   import { plainKey } from '#shared/engine/room/names.ts';
   import { recall, remember } from '../../platform/browser/storage.ts';
   import GridHeadings from './GridHeadings.svelte';
-  import {
-    sortGridRows,
-    type Cohort,
-    type GridColumn,
-    type GridRow,
-    type RowOrder,
-  } from '../evidence/grids/row-order.ts';
+  import { sortGridRows, type Cohort, type GridColumn, type GridRow, type RowOrder } from '../evidence/grids/row-order.ts';
   import { attachGridKeys } from '../evidence/grids/grid-keys.ts';
   import { noteTop, PAGE_ROWS } from './grid-layout.ts';
   import PageChoice from './PageChoice.svelte';
@@ -37,10 +31,17 @@
 
   let chosenPage = $state(0);
   const page = $derived(chosenPage * PAGE_ROWS < rows.length ? chosenPage : 0);
-  const shown = $derived(sortGridRows(rows, order).slice(page * PAGE_ROWS, (page + 1) * PAGE_ROWS));
 
   /** The rows of a class up to this size shrink to fit the screen. */
   const ONE_SCREEN = 36;
+  /** A large class's first screen is drawn at once, and the rest of its page after a pause in milliseconds. */
+  const REST_MS = 150;
+  let drawn = $state(ONE_SCREEN);
+  onMount(() => {
+    const timer = setTimeout(() => (drawn = PAGE_ROWS), REST_MS);
+    return () => clearTimeout(timer);
+  });
+  const shown = $derived(sortGridRows(rows, order).slice(page * PAGE_ROWS, page * PAGE_ROWS + drawn));
   const namesakes = $derived(grouped(rows, ({ name }) => [plainKey(name ?? '')]));
 
   /** The height of the headings, in pixels. The rows share the rest of the screen. */
@@ -92,7 +93,7 @@
 <style>
   .scrolls {
     --room: max(100dvh - var(--top, 0px) - var(--s-3), 70dvh);
-    --least-row: 1.125rem;
+    --least-row: 1.0625rem;
     --row: clamp(var(--least-row), (var(--room) - var(--headings) - 2px) / var(--rows), 2.25rem);
     --names: 13.5rem;
     --column: 10.5rem;
@@ -110,7 +111,7 @@
     width: 100%;
     min-width: calc(var(--names) + var(--columns) * var(--column));
     border-spacing: 0;
-    font-size: min(var(--text-2), 0.75 * var(--row));
+    font-size: clamp(var(--text-1), 0.75 * var(--row), var(--text-2));
     line-height: 1.15;
     table-layout: fixed;
   }
