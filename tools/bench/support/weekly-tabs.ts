@@ -27,7 +27,7 @@ const TABS: Readonly<Record<string, (ask: Ask) => Promise<unknown>>> = {
 /** Each figure is the median of this many servers. */
 const OPENINGS = 3;
 /** The pause in which a server that has just started finishes its first sweep. */
-const SETTLE_MS = 1000;
+const SETTLE_MS = 4000;
 
 /** The table, and then the panel of the student whose mistakes are spread over the most work. */
 async function openStudents(ask: Ask): Promise<void> {

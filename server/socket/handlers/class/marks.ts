@@ -7,8 +7,9 @@ import {
   sealedScopes,
   standingsIn,
   standingsOfStudent,
+  type WeekCounts,
 } from '#shared/class/marks/standings/week-standings.ts';
-import { weeksIn } from '#shared/class/marks/standings/weeks.ts';
+import { weeksIn, type Week } from '#shared/class/marks/standings/weeks.ts';
 import { conceptsNeedingWork, standingsOfWork } from '#shared/class/evidence/standing.ts';
 import { ownStandingsView } from '#shared/host/class/marks/own-standings.ts';
 import { loadWeek, studentWorkView, tallyWeek } from '#shared/host/class/marks/standings.ts';
@@ -43,7 +44,7 @@ import type { RuleBreak } from '#shared/class/marks/games/activity-by-person.ts'
 import { playersIn } from './meetings.ts';
 import { EVERY_COLUMN, type MarkChange } from '#shared/class/people/records/mark-history.ts';
 
-/** A cell of the gradebook takes about this share of the time that reading an event does. */
+/** One student's part of a column or a week takes about this share of the time that reading an event does. */
 const CELL_WEIGHT = 1 / 4;
 
 export const MARKS_HANDLERS = {
@@ -107,9 +108,9 @@ export const MARKS_HANDLERS = {
     const { personalData } = classroom;
     // As in the dashboard's tables, a student without a section is counted only with the whole class.
     const isCounted = (id: string): boolean => sees(id) && (!section || personalData.sectionOf(id) === section);
-    const weeks = weeksIn(viewed.state).map(({ meeting: week }) =>
-      countsIn({ ...viewed, week }, personalData.register, {}, isCounted),
-    );
+    const weeks: WeekCounts[] = [];
+    const count = ({ meeting: week }: Week) => weeks.push(countsIn({ ...viewed, week }, personalData.register, {}, isCounted));
+    await inSteps(weeksIn(viewed.state), deps.clock, count, recordsIn(personalData.register).length * CELL_WEIGHT);
     const standings = onlySeen(standingsIn(viewed, personalData.register), isCounted);
     return { ok: true, weeks, needs: classNeeds(classroom.protocols, standings) };
   }),

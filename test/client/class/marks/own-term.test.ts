@@ -214,9 +214,8 @@ test('a past meeting shows where the student stood then, on the concepts that it
   const { request, view, rerender } = await show();
   const source = { kind: 'question', answered: null };
   const evidence = [{ concept: 'reporting', outcome: 'wrong', graded: true, misconception: null, source }];
-  request.mockImplementation(async (name) =>
-    name === 'ownTerm' ? { ...FINE, gradebook: withRow({}) } : { ...FINE, ...STANDINGS, evidence },
-  );
+  const answers = { ownTerm: { ...FINE, gradebook: withRow({}) }, evidence: { ...FINE, ...STANDINGS, evidence } };
+  request.mockImplementation((name) => Promise.resolve(answers[name]));
   await rerender({ view: { ...view, termStamp: 'new' } });
   const heading = await screen.findByText('Where you stood at the end of that week');
   expect(heading.nextElementSibling.textContent.trim()).toBe('Reporting · needs work');
