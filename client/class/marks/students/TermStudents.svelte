@@ -202,7 +202,7 @@
       <p>{@render firstStep()}</p>
     </div>
   {:else}
-    {const shown = $derived(book)}
+    {const shown = $derived({ ...book, rows: everyone })}
     {#if filter !== undefined && filter.id !== 'review' && rows.length > 0 && !hidden.names}
       {#key rows}
         <div class="tools"><Addresses {rows} /></div>

@@ -8,6 +8,8 @@
   import { studentRecordLabel } from '#client/ui/words/identities.ts';
   import { byName } from '../../base/by-name.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
+  import { hidden } from '../../base/hidden.svelte.ts';
+  import NamesSwitch from '../../base/parts/NamesSwitch.svelte';
   import { watchRecords } from '../records.svelte.ts';
   import PickForm from '#client/ui/parts/PickForm.svelte';
   import { workWords } from './device-words.ts';
@@ -93,12 +95,16 @@
           {m.devices_separate()}
         </SureButton>
       </div>
-      <PickForm
-        label={m.devices_give_to()}
-        button={m.devices_give()}
-        groups={[{ label: m.student_merge_others(), options: others }]}
-        onpick={give}
-      />
+      {#if hidden.names}
+        <p><NamesSwitch /></p>
+      {:else}
+        <PickForm
+          label={m.devices_give_to()}
+          button={m.devices_give()}
+          groups={[{ label: m.student_merge_others(), options: others }]}
+          onpick={give}
+        />
+      {/if}
     {/if}
     <Fault of={refusal ?? records.refusal} />
   </div>

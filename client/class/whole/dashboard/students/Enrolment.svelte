@@ -6,6 +6,8 @@
   import { untrack } from 'svelte';
   import { m } from '#messages';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
+  import { hidden } from '#client/class/base/hidden.svelte.ts';
+  import NamesSwitch from '#client/class/base/parts/NamesSwitch.svelte';
   import { watchRecords } from '#client/class/people/records.svelte.ts';
   import PersonalLinks from '#client/class/people/records/PersonalLinks.svelte';
   import RosterCard from '#client/class/people/roster/RosterCard.svelte';
@@ -29,9 +31,10 @@
     <h2 class="heading-5 no-outline" tabindex="-1" {@attach (heading: HTMLElement) => heading.focus()}>
       {HEADINGS[page]()}
     </h2>
+    {#if hidden.names}<NamesSwitch />{/if}
   </header>
 {/if}
-<div class="card pad-4" hidden={page === null}>
+<div class="card pad-4" hidden={page === null || hidden.names}>
   {#if hasRoster}
     <div hidden={page !== 'roster'}><RosterCard {model} {view} /></div>
   {/if}
