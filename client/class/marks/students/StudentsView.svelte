@@ -136,6 +136,11 @@
     return () => observer.disconnect();
   }
 
+  /** Using the first student's panel picks them, or a change in the order would replace it with another's. */
+  function keepStudent(): void {
+    if (picked === null && student !== undefined) onpick(student.record);
+  }
+
   function pick({ record }: Row, concept?: Concept): void {
     pressed = concept === undefined ? null : { record, concept };
     onpick(record);
@@ -208,7 +213,7 @@
     {/if}
   </div>
   {#if student && laptop.current}
-    <aside class="card pad-4 stack-3 one-column" aria-labelledby={uid}>
+    <aside class="card pad-4 stack-3 one-column" aria-labelledby={uid} onclickcapture={keepStudent}>
       <header class="row-2">
         <h2 class="heading-5 breaks" id={uid}><bdi>{nameWords(student)}</bdi></h2>
         {#if !staysOpen}

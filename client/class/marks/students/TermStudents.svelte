@@ -85,6 +85,7 @@
   const picked = $derived(
     everyone.find((row) => [row, ...row.merged].some(({ record }) => record === address.student)),
   );
+  const isGone = $derived(book !== null && address.student !== null && picked === undefined);
 
   const homework = $derived(
     book?.columns.find(({ kind, id }) => kind === 'homework' && id === address.filter) ??
@@ -192,7 +193,7 @@
     <div class="end line-2">{@render tools(everyone.length === 0)}</div>
   </div>
   <Fault of={gradebook.refusal ?? fetched.refusal} />
-  <p class="no-gap bold" role="status">{hasDeleted ? m.student_delete_done() : ''}</p>
+  <p class="no-gap bold" role="status">{isGone ? (hasDeleted ? m.student_delete_done() : m.student_gone()) : ''}</p>
   {#if book === null || fetched.answer === null}
     {#if (gradebook.refusal ?? fetched.refusal) === null}<p class="quiet" role="status">{m.keep_coming()}</p>{/if}
   {:else if everyone.length === 0}
@@ -225,17 +226,15 @@
       {isBehind}
       {remarkOn}
       picked={picked ?? null}
-      staysOpen
+      staysOpen={!isGone}
       onpick={pick}
     >
       {#snippet above(row: GradebookRow)}<StudentFacts book={shown} {row} meetings={attendanceOf(row)} />{/snippet}
       {#snippet below(row: GradebookRow)}
-        {#if !hidden.outcomes}
-          {#key row.record}<StudentMarks {model} {view} book={shown} {row} refresh={gradebook.refresh} />{/key}
-        {/if}
-        {#if !hidden.names}
-          {const record = $derived(picked ? (address.student ?? row.record) : row.record)}
-          {#key record}
+        {const record = $derived(address.student ?? row.record)}
+        {#key record}
+          {#if !hidden.outcomes}<StudentMarks {model} {view} book={shown} {row} refresh={gradebook.refresh} />{/if}
+          {#if !hidden.names}
             <StudentRecord
               {model}
               {records}
@@ -243,8 +242,8 @@
               isReview={needsReview(row)}
               ondeleted={() => (hasDeleted = true)}
             />
-          {/key}
-        {/if}
+          {/if}
+        {/key}
       {/snippet}
     </StudentsView>
   {/if}
