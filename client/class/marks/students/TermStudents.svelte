@@ -205,7 +205,7 @@
   {:else}
     {const shown = $derived({ ...book, rows: everyone })}
     {#if filter !== undefined && filter.id !== 'review' && rows.length > 0 && !hidden.names}
-      {#key rows}
+      {#key rows.map(({ record }) => record).join()}
         <div class="tools"><Addresses {rows} /></div>
       {/key}
     {:else if book.columns.length === 0 && !isMeetingRunning(view)}
