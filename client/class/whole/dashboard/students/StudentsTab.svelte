@@ -16,6 +16,12 @@
   const mayEdit = $derived(model.may('co-instructor'));
   let page = $state<EnrolmentPage | null>(null);
 
+  // A notice above the tab may ask for some students while another page covers the table.
+  $effect.pre(() => {
+    void address.filter;
+    page = null;
+  });
+
   async function showTable(): Promise<void> {
     page = null;
     await tick();
@@ -45,10 +51,10 @@
   </MoreMenu>
 {/snippet}
 
-{#if page === null}
+<div hidden={page !== null}>
   <h2 class="hidden">{m.dashboard_tab_students()}</h2>
   <TermStudents {model} {view} {address} {tools}>
     {#snippet firstStep()}{@render add(true)}{/snippet}
   </TermStudents>
-{/if}
+</div>
 {#if mayEdit}<Enrolment {model} {view} {page} onback={() => void showTable()} />{/if}
