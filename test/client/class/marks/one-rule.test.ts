@@ -1,16 +1,19 @@
 /** Every screen that says who has understood follows one rule. */
-import { expect, test } from 'vitest';
+import { cleanup, screen } from '../../support/render.ts';
+import { afterEach, expect, test } from 'vitest';
 import { fetchDetailColumns } from '#client/class/marks/exports/column-details.ts';
 import { proposedPractice } from '#client/class/homework/practice.ts';
-import { conceptColumns } from '#client/class/evidence/grids/concept-columns.ts';
+import { conceptWords } from '#client/ui/words/by-id.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import { conceptsNeedingWork, needsPractice } from '#shared/class/evidence/standing.ts';
 import { masterySet } from '#shared/class/homework/task-presets.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
-import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
+import { openStudents, wordsOf } from '../../support/students-tab.ts';
+
+afterEach(cleanup);
 
 const HABITS = ['slips', 'guesser', 'accepting', 'reporting', 'says-yes', 'refuses', 'keeps-own'];
 
@@ -27,7 +30,7 @@ async function afterBattles(seed, battles) {
 const standingsIn = async (live, meeting) => (await live.desk.ask('standings', { scope: { meeting } })).standings;
 
 test.each(seedsFrom(1, 30))(
-  'the grid, the finale, the shortlist, what to revisit and practice agree about the class (seed %i)',
+  'the table, the finale, the shortlist, what to revisit and practice agree about the class (seed %i)',
   async (seed) => {
     const live = await afterBattles(seed, 3);
     const standings = await standingsIn(live, 1);
@@ -36,12 +39,13 @@ test.each(seedsFrom(1, 30))(
 
     const revisit = classNeeds(PROTOCOLS, standings);
     expect(revisit).not.toEqual([]);
-    const columns = conceptColumns(CONCEPTS, (record) => standings[record]);
+    const { gradebook } = await live.desk.ask('gradebook', {});
+    await openStudents({ book: gradebook, standings });
+    const headings = screen.getAllByRole('columnheader').map(wordsOf);
+    const totals = [...screen.getByRole('row', { name: /^Need work/ }).children].map(wordsOf);
     for (const { concept, needWork: count } of revisit) {
       expect(count).toBe(needWork(concept).length);
-      expect(columns.find(({ id }) => id === concept).summary(records)).toMatch(
-        count === 0 ? '–' : new RegExp(`^${count} `),
-      );
+      expect(totals[headings.indexOf(conceptWords(concept))]).toBe(String(count));
     }
     const { diagnosis } = await live.desk.ask('marks', { scope: { meeting: 1 } });
     expect(diagnosis).toMatchObject(revisit.map(({ concept, missedBy }) => ({ concept, missedBy })));

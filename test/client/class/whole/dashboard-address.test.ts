@@ -136,3 +136,12 @@ test('?tab=seats shows the seating until the instructor returns to the step', as
   where.showStep();
   await waitFor(() => expect(where.showsSeating).toBe(false));
 });
+
+test('a link to some students keeps its filter and student in the address, until another tab is opened', async () => {
+  const where = new DashboardAddress(PLACE.code);
+  where.showStudents({ filter: 'homework_2', student: 'r7' });
+  await waitFor(() => expect(location.search).toBe('?tab=students&show=homework_2&student=r7'));
+  expect([where.tab, where.filter, where.student]).toEqual(['students', 'homework_2', 'r7']);
+  where.tab = 'teach';
+  await waitFor(() => expect([where.filter, where.student]).toEqual([null, null]));
+});

@@ -6,12 +6,12 @@ import RecordNotices from '#client/class/people/records/RecordNotices.svelte';
 import { likelyMatches } from '#client/class/people/search.ts';
 import { mergeSuggester } from '#client/class/people/records/suggested-merges.ts';
 import { roomWithNames, rosterNames, withRosterNames } from '#client/class/people/roster-names.ts';
-import StudentDialog from '#client/class/whole/dashboard/students/StudentDialog.svelte';
-import StudentsTab from '#client/class/whole/dashboard/students/StudentsTab.svelte';
 import type { RecordView } from '#shared/class/people/records/records.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { listed } from '../../../support/listed.ts';
 import { dashboardView, fakeModel, student } from '../../support/dashboard.ts';
+import { bookOf } from '../../support/gradebook.ts';
+import { bodyRows, openStudents, panelOf, wordsOf } from '../../support/students-tab.ts';
 import * as files from '#client/platform/browser/save-file.ts';
 
 afterEach(() => {
@@ -46,11 +46,13 @@ function dashboard() {
 
 const press = async (name: RegExp | string) => fireEvent.click(await screen.findByRole('button', { name }));
 
-async function dialogOf({ record: id, name }: RecordView) {
-  const { model, request } = dashboard();
-  render(StudentDialog, { model, isReview: true, record: id, onclose: () => undefined });
-  await screen.findByRole('heading', { name: name ?? '' });
-  return request;
+const rowsOf = (records: readonly RecordView[]) => records.map((one) => ({ ...one, marks: [] }));
+const openRecords = (at: object) => openStudents({ book: bookOf(rowsOf(ALL), []), standings: {}, at });
+
+async function unfoldRecord() {
+  const fold = screen.getByText('Student record').closest('details');
+  fold.open = true;
+  await fireEvent(fold, new Event('toggle'));
 }
 
 test.each([
@@ -67,63 +69,57 @@ test.each([
   expect(likelyMatches(record('rs1', name), others).map((one) => one.name)).toEqual(expected);
 });
 
-test('a record is merged into the roster entry, the dialog follows it there, and the merge can be undone', async () => {
-  const request = await dialogOf(ROB);
+test('a record is merged into the roster entry, the panel follows it there, and the merge can be undone', async () => {
+  const { replies, sent, change } = await openRecords({ filter: 'review' });
+  await press(/^Rob /);
   expect(screen.getByRole('group', { name: 'Likely matches' }).textContent).toBe('Robert Lee · 2');
   const { value } = screen.getByRole<HTMLOptionElement>('option', { name: 'Robert Lee · 2' });
   await fireEvent.change(screen.getByRole('combobox'), { target: { value } });
   const records = [ANN, { ...ROBERT, merged: [{ record: 'rs3', name: 'Rob' }] }];
-  request.mockResolvedValueOnce({ ok: true, records });
+  replies.records = { records };
   await press('Merge');
-  expect(request).toHaveBeenCalledWith('records', { command: { type: 'merge', from: 'rs3', into: 'r2' } });
-  await screen.findByRole('heading', { name: 'Robert Lee' });
-  await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Merged\./));
+  expect(sent('records')).toContainEqual({ command: { type: 'merge', from: 'rs3', into: 'r2' } });
+  await change({ rows: rowsOf(records) });
+  panelOf('Robert Lee');
+  expect(document.activeElement?.textContent).toMatch(/^Merged\./);
   await press('Undo merge');
-  expect(request).toHaveBeenCalledWith('records', { command: { type: 'unmerge', record: 'rs3' } });
-  await screen.findByRole('heading', { name: 'Rob' });
+  expect(sent('records')).toContainEqual({ command: { type: 'unmerge', record: 'rs3' } });
+  await change({ rows: rowsOf(ALL) });
+  panelOf('Rob').getByText('The records are separate again.');
 });
 
 test('another roster entry is not offered for merging, and a refusal is shown', async () => {
-  const request = await dialogOf(ROBERT);
+  const { replies } = await openRecords({ student: ROBERT.record });
+  await unfoldRecord();
   expect(screen.queryByRole('option', { name: /Ann/ })).toBeNull();
-  request.mockResolvedValueOnce(refused('bad-token'));
+  replies.records = refused('bad-token');
   await press('Delete student');
   await press('Yes, delete Robert Lee permanently');
-  await screen.findByText(/Your access has expired/);
+  await panelOf('Robert Lee').findByText(/Your access has expired/);
+  expect(screen.queryByText(/have been deleted/)).toBeNull();
 });
 
-test('deleting needs a second press', async () => {
-  const request = await dialogOf(ZOE);
+test('deleting needs a second press, and is still reported once the student’s row has gone', async () => {
+  const { replies, sent, change } = await openRecords({ student: ZOE.record });
+  const deletion = { command: { type: 'delete', record: 'rs4' } };
   await press('Delete student');
-  expect(request).not.toHaveBeenCalledWith('records', { command: { type: 'delete', record: 'rs4' } });
-  request.mockResolvedValueOnce({ ok: true, records: [ANN] });
+  expect(sent('records')).not.toContainEqual(deletion);
+  replies.records = { records: [ANN] };
   await press('Yes, delete Zoe permanently');
-  expect(request).toHaveBeenCalledWith('records', { command: { type: 'delete', record: 'rs4' } });
-  await screen.findByText('The student and their data have been deleted.');
+  expect(sent('records')).toContainEqual(deletion);
+  await change({ rows: rowsOf([ANN]) });
+  screen.getByText('The student and their data have been deleted.');
 });
 
 test('the students to review are those off the roster or asking for deletion, which can be declined', async () => {
-  const { model, view, request } = dashboard();
-  render(StudentsTab, { model, view, filter: 'review' });
-  const rows = await screen.findAllByRole('listitem');
-  expect(rows.map((row) => row.textContent.trim())).toEqual([
+  const { sent } = await openRecords({ filter: 'review' });
+  expect(bodyRows().map((row) => wordsOf(row.children[0]))).toEqual([
     'Rob not on the roster',
     'Zoe not on the roster · asked for deletion',
   ]);
   await press(/^Zoe/);
   await press('Decline request');
-  expect(request).toHaveBeenCalledWith('records', { command: { type: 'keep', record: 'rs4' } });
-});
-
-test('the list shows each student’s section, and the search finds a section', async () => {
-  const { model, view, request } = dashboard();
-  const records = [ANN, ROBERT].map((one, i) => ({ ...one, section: `Lab ${'AB'[i]}` }));
-  request.mockResolvedValue({ ok: true, records });
-  render(StudentsTab, { model, view, filter: 'all' });
-  const shown = async () => (await screen.findAllByRole('listitem')).map((row) => row.textContent.trim());
-  expect(await shown()).toEqual(['=Ann Ray Lab A', 'Robert Lee Lab B']);
-  await fireEvent.input(screen.getByRole('searchbox'), { target: { value: 'lab b' } });
-  expect(await shown()).toEqual(['Robert Lee Lab B']);
+  expect(sent('records')).toContainEqual({ command: { type: 'keep', record: 'rs4' } });
 });
 
 test('the notice of students off the roster can be ignored until there are more, but not a deletion request', async () => {
