@@ -98,6 +98,12 @@ const OTHERS_EXTENSION: KnownDifference = {
   reason: "A student isn't told when somebody else's extension ends.",
 };
 
+const CUMULATIVE_STANDINGS: KnownDifference = {
+  checks: ['wire'],
+  at: /^(mentor|reader|professor) \w+: answer\.(standings|diagnosis)\.|(: views\.(Oto|uma)\.\w+|^reader evidence: answer)\.marks\.weakest\.length$/,
+  reason: "A standing rests on all of a student's work up to the end of a week, which includes its homework.",
+};
+
 /** Where the transcript has a second device under a name. */
 const SECOND_DEVICES: readonly KnownDifference[] = [
   {
@@ -125,7 +131,7 @@ const SECOND_DEVICES: readonly KnownDifference[] = [
 
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '0.11.0': [OTHERS_EXTENSION, NIGHTS_TICK, JOINED_LATE, ...SECOND_DEVICES],
+  '0.11.0': [OTHERS_EXTENSION, NIGHTS_TICK, JOINED_LATE, CUMULATIVE_STANDINGS, ...SECOND_DEVICES],
   '0.10.0': [
     OTHERS_EXTENSION,
     KEPT_FOR_GOOD,
