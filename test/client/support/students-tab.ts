@@ -61,7 +61,13 @@ function addressAt(start) {
 }
 
 /** `at` is the filter and the student in the page's address. `view` and `answers` override those of the class. */
-export async function openStudents({ book = CLASS, standings = STANDINGS, at = {}, view: own = {}, answers = {} } = {}) {
+export async function openStudents({
+  book = CLASS,
+  standings = STANDINGS,
+  at = {},
+  view: own = {},
+  answers = {},
+} = {}) {
   let view = dashboardView({ meeting: 3, meetings: [1, 2, 3].map(held), students: [], rooms: [], ...own });
   const { model, request, taught } = fakeModel(view);
   const replies = {

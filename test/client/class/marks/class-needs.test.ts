@@ -1,9 +1,9 @@
-/** The grid of a running meeting, and what the next meeting's page makes of the last. */
+/** The table of students in a running meeting, and what the next meeting's page makes of the last. */
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import LastMeeting from '#client/class/marks/standings/LastMeeting.svelte';
 import { setHiddenOnScreen } from '#client/class/base/hidden.svelte.ts';
-import ClassConcepts from '#client/class/marks/standings/ClassConcepts.svelte';
+import MeetingStudents from '#client/class/marks/students/MeetingStudents.svelte';
 import { runningMistakes } from '#client/class/meetings/rooms/people.ts';
 import { AGENDAS, BATTLE_AGENDAS, minutesOf, withIds } from '#shared/class/meetings/agenda/agenda.ts';
 import { agenda } from '../../support/agenda.ts';
@@ -40,20 +40,21 @@ function show(Component, standings, rest, props = {}) {
   return { taught, request };
 }
 
-test('the grid lists everyone before anybody has moved', () => {
-  show(ClassConcepts, {}, { students: STUDENTS, rooms: [] });
+test('the table lists everyone before anybody has moved', () => {
+  show(MeetingStudents, {}, { students: STUDENTS, rooms: [] });
   expect(screen.getAllByRole('rowheader').map(({ textContent }) => textContent.trim())).toEqual(
     expect.arrayContaining(['Ann', 'Bo', 'Cy']),
   );
 });
 
-test('the grid ticks a slip among many right attempts, and “Hide outcomes” blanks it', async () => {
-  show(ClassConcepts, STANDINGS, { students: STUDENTS, rooms: [] });
+test('the table ticks a slip among many right attempts, and “Hide outcomes” blanks it', async () => {
+  show(MeetingStudents, STANDINGS, { students: STUDENTS, rooms: [] });
   const grid = screen.getByRole('grid');
-  await within(grid).findByRole('button', { name: 'Bo, Promising: understood 16/17' });
-  expect(grid.textContent).toContain('3 need work');
+  await within(grid).findByRole('button', { name: 'Bo, Promising: Understood · 16 of 17 right' });
+  const totals = within(within(grid).getByRole('row', { name: /^Need work/ })).getAllByText(/^[1-9]$/);
+  expect(totals.map(({ textContent }) => textContent)).toEqual(['1', '2', '3']);
   await fireEvent.click(screen.getByRole('button', { name: 'Hide outcomes' }));
-  expect(grid.innerHTML).not.toMatch(/need work|needs work|understood|16\/17/);
+  expect(grid.innerHTML).not.toMatch(/needs? work|understood|16 of 17/i);
   expect(grid.textContent).toContain('Bo');
 });
 
@@ -66,7 +67,7 @@ test.each([
     ],
   ],
   ['over', []],
-])('a mistake, or being stuck on a rule, shows in the grid only while its game is on (%s)', (phase, expected) => {
+])('a mistake, or being stuck on a rule, shows in the table only while its game is on (%s)', (phase, expected) => {
   const nothing = { decisions: [], away: [], covered: [], tasks: [], idle: [], moved: [] };
   const summary = { ...nothing, phase, session: 'g1', slips: [{ seat: 'A1', rule: 'G3' }] };
   const room = { code: 'ROOM01', number: 1, now: 0, away: [], summary, protocol: paxos };

@@ -36,7 +36,7 @@ const ANN = { evidence: [proposal(null), proposal('O3')], activities: { ticket: 
 
 const ANNS_MARKS = { ...marksOf(PROTOCOLS, ANN), weakest: ['choosing'] };
 const ANNS_EVIDENCE = ANN.evidence.map((one) => ({ ...one, outcome: attemptOutcomeOf(one), misconception: null }));
-const WEAK = { standing: 'needs-work', right: 0, missed: 2, uncleared: 2 };
+const WEAK = { standing: 'needs-work', right: 0, missed: 2, uncleared: 2, rule: 'O3' };
 const SOUND = { standing: 'understood', right: 3, missed: 0, uncleared: 0 };
 const STANDINGS = {
   'r-Ann': { choosing: WEAK, promising: SOUND },
@@ -56,14 +56,18 @@ async function open(gradebook = TERM, rest = {}) {
       legacy: false,
       sessions: [],
     },
-    standings: { standings: STANDINGS },
+    standings: { standings: STANDINGS, week: 1 },
     records: { records: gradebook.rows },
     links: { links: [] },
     evidence: {
       marks: ANNS_MARKS,
       evidence: ANNS_EVIDENCE,
     },
-    studentWork: { standings: STANDINGS['r-Ann'], work: [{ scope: { meeting: 1 }, evidence: ANNS_EVIDENCE }] },
+    studentWork: {
+      history: [],
+      standings: STANDINGS['r-Ann'],
+      work: [{ scope: { meeting: 1 }, evidence: ANNS_EVIDENCE }],
+    },
   };
   request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
   const address = fakeAddress();
@@ -353,13 +357,16 @@ test('a large class is shown a hundred at a time, and the filter searches all of
   expect(table().map(([name]) => name)).toEqual([NAMES, 'No 77']);
 });
 
-test('a column’s heading opens its results by concept, with evidence and an option to leave it out', async () => {
+test('a column’s heading opens where students stood in its week, with evidence and an option to leave it out', async () => {
   const { taught, sent } = await open();
   await press('Meeting 1');
-  await fireEvent.click(await screen.findByRole('button', { name: /^Ann, Picking the time: needs work 0\/2/ }));
-  const dialog = within(screen.getByRole('dialog'));
-  expect(await dialog.findAllByText(/wrote “accept #1, 06:00”/)).toHaveLength(2);
+  await fireEvent.click(await screen.findByRole('button', { name: /^Ann, Picking the time: Needs work · 0 of 2/ }));
+  screen.getByRole('rowheader', { name: 'Need work as of week 1' });
+  const panel = within(screen.getByRole('complementary', { name: 'Ann' }));
+  await panel.findByText(/wrote “accept #1, 06:00”/);
+  expect(new Set(sent('standings').map(({ scope }) => scope?.meeting))).toEqual(new Set([1]));
   expect(sent('studentWork')).toEqual([{ scope: { meeting: 1 }, record: 'r-Ann' }]);
+  expect(panel.queryByRole('button', { name: 'Assign practice' })).toBeNull();
   await tick('Counts towards the average');
   await press('Back to the gradebook');
   expect(taught).toEqual([{ type: 'count-column', column: 'meeting_1', on: false }]);

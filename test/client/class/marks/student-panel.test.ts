@@ -27,7 +27,11 @@ const PROPOSAL = miss('choosing', {
   seat: 'P1',
   rule: 'O3',
   command: { type: 'accept', to: ['A1'], n: 4, value: '06:00' },
-  held: { armies: 3, notebook: {}, letters: [{ kind: 'promise', from: 'A2', n: 4, accepted: { n: 2, value: '07:00' } }] },
+  held: {
+    armies: 3,
+    notebook: {},
+    letters: [{ kind: 'promise', from: 'A2', n: 4, accepted: { n: 2, value: '07:00' } }],
+  },
 });
 const question = generateQuestion(PROTOCOLS, 'promising', 'seed');
 const option = question.options.find(({ id }) => id !== question.key).id;

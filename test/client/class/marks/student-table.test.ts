@@ -30,7 +30,10 @@ afterEach(() => {
 const button = (name: RegExp | string) => screen.getByRole('button', { name });
 const hasButton = (name: RegExp | string) => screen.queryByRole('button', { name }) !== null;
 const headings = () => within(screen.getByRole('grid')).getAllByRole('columnheader').slice(1).map(wordsOf);
-const filters = () => within(screen.getByRole('group', { name: 'Show' })).getAllByRole('button').map(wordsOf);
+const filters = () =>
+  within(screen.getByRole('group', { name: 'Show' }))
+    .getAllByRole('button')
+    .map(wordsOf);
 const search = (value: string) => fireEvent.input(screen.getByRole('searchbox'), { target: { value } });
 const totals = () => [...screen.getByRole('row', { name: /^Need work/ }).querySelectorAll('td')].map(wordsOf);
 
@@ -271,7 +274,9 @@ describe('while the class can see the screen', () => {
   });
 
   test('“Hide names” leaves no name among those to whom a cell’s dialog could give a device', async () => {
-    const conflicts = { meeting_1: { flagged: true, entries: ['s1', 's2'].map((who) => ({ who, trust: 'known', marks: pair(50) })) } };
+    const conflicts = {
+      meeting_1: { flagged: true, entries: ['s1', 's2'].map((who) => ({ who, trust: 'known', marks: pair(50) })) },
+    };
     const devices = ['s1', 's2'].map((who) => ({ pseudonyms: [who], work: [] }));
     const rows = CLASS.rows.with(1, { ...CLASS.rows[1], conflicts, devices });
     await openStudents({ book: { ...CLASS, rows } });
@@ -302,14 +307,17 @@ describe('while the class can see the screen', () => {
 test.each([
   ['assistant', false],
   ['marker', true],
-])('someone with the role %s is offered only their own sections, and no roster, record or practice', async (role, mayMark) => {
-  const view = { sections: ['A', 'B', 'C'], you: { id: 't1', role, sections: ['A', 'B'] } };
-  await openStudents({ view, at: { student: 'r-7003' } });
-  await press('More about students');
-  expect(screen.getAllByRole('option').map(wordsOf).slice(1)).toEqual(['A', 'B']);
-  expect(['Add students', 'Sections', 'Personal links', 'Assign practice'].filter(hasButton)).toEqual([]);
-  expect([hasButton(/^Excuse/), screen.queryByText('Student record')]).toEqual([mayMark, null]);
-});
+])(
+  'someone with the role %s is offered only their own sections, and no roster, record or practice',
+  async (role, mayMark) => {
+    const view = { sections: ['A', 'B', 'C'], you: { id: 't1', role, sections: ['A', 'B'] } };
+    await openStudents({ view, at: { student: 'r-7003' } });
+    await press('More about students');
+    expect(screen.getAllByRole('option').map(wordsOf).slice(1)).toEqual(['A', 'B']);
+    expect(['Add students', 'Sections', 'Personal links', 'Assign practice'].filter(hasButton)).toEqual([]);
+    expect([hasButton(/^Excuse/), screen.queryByText('Student record')]).toEqual([mayMark, null]);
+  },
+);
 
 test.each(['gradebook', 'standings'])('a refusal of the %s is shown in place of the table', async (request) => {
   await openStudents({ answers: { [request]: refused('bad-token') } });

@@ -4,7 +4,6 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import OwnMarks from '#client/class/marks/student/OwnMarks.svelte';
 import AssignmentDialog from '#client/class/homework/assign/AssignmentDialog.svelte';
 import RosterCard from '#client/class/people/roster/RosterCard.svelte';
-import StudentDialog from '#client/class/whole/dashboard/students/StudentDialog.svelte';
 import MarksTab from '#client/class/whole/dashboard/MarksTab.svelte';
 import { marksOf } from '#shared/class/evidence/work-marks.ts';
 import { changeAdjustment, conflictsOf } from '#shared/class/people/records/adjustments.ts';
@@ -15,6 +14,7 @@ import { PATIENCE_MS } from '../../../support/patience.ts';
 import { dashboardView, fakeAddress, fakeModel } from '../../support/dashboard.ts';
 import { bookOf, homework, pair, row } from '../../support/gradebook.ts';
 import { begin, end, press } from '../../support/sessions-board.ts';
+import { openStudents } from '../../support/students-tab.ts';
 
 afterEach(end);
 
@@ -139,18 +139,18 @@ test('a student’s own marks list their missed work under “What you missed”
   expect(screen.getAllByText('Missed')).toHaveLength(2);
 });
 
-test('a student’s dialog warns which overrides a merge will drop, and can restart their homework', async () => {
-  const { model, request } = fakeModel(dashboardView({ assignments: [ASSIGNMENT] }));
+test('a student’s panel warns which overrides a merge will drop, and can restart their homework', async () => {
   const records = [
     row('Leo Diaz', { adjustments: { homework_1: { understanding: 70 }, meeting_2: { excused: true } } }),
     row('Leo D', {
       key: undefined,
+      unlisted: 'p1',
       aliases: [{ who: 'p1', name: 'Leo D' }],
       adjustments: { homework_1: { understanding: 90, note: 'Late' }, meeting_2: { participation: 40 } },
     }),
   ];
-  request.mockResolvedValue({ ok: true, records, links: [] });
-  render(StudentDialog, { model, isReview: true, record: 'r-Leo D', onclose: vi.fn() });
+  const view = { assignments: [ASSIGNMENT] };
+  const { sent } = await openStudents({ book: bookOf(records), view, at: { student: 'r-Leo D' } });
   const { value } = await screen.findByRole<HTMLOptionElement>('option', { name: 'Leo Diaz' });
   await fireEvent.change(field(/^Another record/), { target: { value } });
   expect(screen.getAllByRole('listitem').map((one) => one.textContent)).toEqual([
@@ -160,7 +160,7 @@ test('a student’s dialog warns which overrides a merge will drop, and can rest
   await fireEvent.change(field('Restart homework'), { target: { value: '1' } });
   await press('Restart homework 1');
   await press('Yes, delete the work of Leo D');
-  expect(request).toHaveBeenCalledWith('records', { command: { type: 'restart', record: 'r-Leo D', assignment: 1 } });
+  expect(sent('records')).toContainEqual({ command: { type: 'restart', record: 'r-Leo D', assignment: 1 } });
 });
 
 test('the deadline field shows a colleague’s change until edited, and overwrites it only on a second save', async () => {
