@@ -43,7 +43,7 @@ async function projectorOf(page) {
   return wall;
 }
 
-test('the dashboard’s concept grid keeps each battle’s mistakes, and the projector sums them up without names @picture', async ({
+test('the dashboard’s table of students keeps each battle’s mistakes, and the projector sums them up without names @picture', async ({
   page,
   baseURL,
 }) => {
@@ -61,14 +61,18 @@ test('the dashboard’s concept grid keeps each battle’s mistakes, and the pro
 
   await instructor.button('Who has understood?').click();
   const grid = page.getByRole('grid', { name: 'Who has understood?' });
-  await expect(grid.getByRole('row', { name: 'Ada' }).locator('.low')).toHaveCount(0);
+  await expect(grid.getByRole('button', { name: /^Ada, .*: Understood/ }).first()).toBeVisible();
+  await expect(grid.getByRole('button', { name: /^Ada, .*: Needs work/ })).toHaveCount(0);
   await expect(grid.getByRole('button', { name: /^Ada, What you can know/ })).toBeVisible();
   await look(page, 'concepts-grid', 'laptop');
   await laptopPicture('concepts', page);
-  await grid.locator('.needs-work').first().click();
-  await expect(page.getByRole('dialog').getByRole('button', { name: 'Replay this moment' }).first()).toBeVisible();
+  await grid
+    .getByRole('button', { name: /, (Accepting|Reporting|Picking the time): Needs work/ })
+    .first()
+    .click();
+  await expect(page.getByRole('complementary').getByRole('button', { name: 'Replay this moment' })).toBeVisible();
   await look(page, 'concepts-student', 'laptop');
-  await page.keyboard.press('Escape');
+  await page.getByRole('complementary').getByRole('button', { name: 'Close' }).click();
   await instructor.button('Hide names').click();
   await expect(grid).toContainText('Student 12');
   expect(await grid.evaluate((table) => table.outerHTML)).not.toMatch(/Ada|Ben/);
@@ -84,7 +88,10 @@ test('the dashboard’s concept grid keeps each battle’s mistakes, and the pro
   for (const leave of leaving) leave();
 });
 
-test('the grid shows a mistake while its battle is on, unless outcomes are hidden', async ({ page, baseURL }) => {
+test('the table of students shows a mistake while its battle is on, unless outcomes are hidden', async ({
+  page,
+  baseURL,
+}) => {
   const instructor = await instructorAt(page);
   const leaving = ['Ada', 'Ben', 'Cem'].map((name) => simulated(baseURL, instructor.code, name, 'guesser'));
   await expect(page.getByText('Cem')).toBeVisible();
@@ -93,7 +100,8 @@ test('the grid shows a mistake while its battle is on, unless outcomes are hidde
   const grid = page.getByRole('grid', { name: 'Who has understood?' });
   await expect(grid.getByRole('rowheader', { name: /Ada|Ben|Cem/ })).toHaveCount(3);
   const slip = grid.getByRole('button', { name: /a mistake in the game that is on/ }).first();
-  await expect(slip).toHaveText('Just now');
+  await slip.click();
+  await expect(page.getByRole('complementary')).toContainText('In the game that is on');
   await look(page, 'concepts-live', 'laptop');
   await instructor.button('Hide outcomes').click();
   await expect(grid.locator('td button')).toHaveCount(0);
@@ -155,7 +163,7 @@ test('the default homework explains a wrong answer and continues, and the instru
     await expect(next).toBeHidden();
   }
   await page.goto(`/desk/${instructor.code}?tab=marks&column=homework_1`);
-  await expect(page.getByRole('button', { name: /^Ada, .*(too little evidence|needs work)/ }).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Ada, .*(Too little evidence|Needs work)/ }).first()).toBeVisible();
   await look(page, 'mastery-marks', 'laptop');
   await phone.context().close();
 });

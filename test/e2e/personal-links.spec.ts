@@ -23,13 +23,13 @@ test('a personal link signs in on two devices, and a nickname is merged with a r
   await instructor.button('Undo merge').click();
 
   await instructor.button('Review').click();
-  await instructor.button(/^Rob\b/).click();
+  await instructor.button(/^Rob not on/).click();
   await page.getByLabel('Another record of the same student').selectOption('Robert Lee · 0012');
   await instructor.button(/^Merge$/).click();
-  await expect(page.getByRole('dialog', { name: 'Robert Lee' })).toContainText('Merged with Rob');
+  await expect(page.getByRole('complementary', { name: 'Robert Lee' })).toContainText('Merged with Rob');
   await look(page, 'student-record', 'laptop-light-en');
   await instructor.button('Undo merge').click();
-  await expect(page.getByRole('dialog', { name: 'Rob', exact: true })).toContainText('Not on the roster');
+  await expect(page.getByRole('complementary', { name: 'Rob', exact: true })).toContainText('Not on the roster');
 
   // The phone has the class open already. The instructor's browser is the second device.
   await phone.goto(`/class/${code}#${secret}`);

@@ -2,9 +2,11 @@
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, confirmOption, goOnWithoutCode, instructorAt } from './support/class.ts';
-import { change, LAPTOP, look, lookAround } from './support/look.ts';
+import { change, LAPTOP, look, lookAround, LOOKS } from './support/look.ts';
 
 const PHONE = { width: 390, height: 664 };
+/** A phone's sheet is a panel on a laptop, so what is open in it stays open only in these looks. */
+const PHONE_LOOKS = LOOKS.filter(({ name }) => name.startsWith('phone'));
 const HOMEWORK = {
   type: 'assign',
   title: 'Week 1',
@@ -18,9 +20,9 @@ const EARLIER_TRY = 'that try counts instead';
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 
 /** Looks around, and then returns to English at the page's own size. */
-async function inspect(page, state) {
+async function inspect(page, state, looks = LOOKS) {
   const viewport = page.viewportSize();
-  await lookAround(page, state);
+  await lookAround(page, state, looks);
   await change(page, { viewport, locale: 'en-US', colorScheme: 'light' });
 }
 
@@ -140,7 +142,7 @@ test('a student who changes devices during a meeting is one student, with a code
     await expect(laptop.getByRole('heading', { name: 'You’re in' })).toBeVisible();
     await expect(page.getByRole('region', { name: '1 student is online' }).getByRole('listitem')).toHaveText(['Ana']);
     await instructor.tab('Students');
-    await expect(instructor.button(/^Ana/)).toHaveCount(1);
+    await expect(page.getByRole('rowheader', { name: /^Ana/ })).toHaveCount(1);
     await inspect(page, 'device-students');
     const wall = await page.context().newPage();
     await wall.goto(`/desk/${code}/wall`);
@@ -286,12 +288,11 @@ test('a namesake says so after answering, and from the gradebook’s cell become
   await expect(instructor.button(/flagged/)).toHaveCount(0);
 
   await instructor.tab('Students');
-  await instructor.button(/^Ana \(2\)/).click();
+  await page.getByRole('rowheader', { name: 'Ana (2)' }).click();
   await page.locator('summary', { hasText: 'Student record' }).click();
   await page.getByLabel('Another record of the same student').selectOption('Ana');
   await instructor.button(/^Merge$/).click();
-  await expect(page.getByRole('dialog', { name: 'Ana', exact: true })).toContainText('Merged.');
-  await page.keyboard.press('Escape');
+  await expect(page.getByRole('complementary', { name: 'Ana', exact: true })).toContainText('Merged.');
   await expect(page.getByText('More than one device has worked under the name Ana.')).toBeVisible();
 });
 
@@ -338,14 +339,16 @@ test('from a student’s devices, the instructor gives one to a classmate', asyn
   const { instructor } = await twoTries(page, browser);
   await attend(browser, instructor.code, 'Bo', { viewport: PHONE });
   await instructor.tab('Students');
-  await instructor.button(/^Ana/).click();
-  await page.locator('summary', { hasText: 'Devices' }).click();
-  await inspect(page, 'device-list');
+  const devices = page.locator('summary', { hasText: 'Devices' });
+  await page.getByRole('rowheader', { name: 'Ana' }).click();
+  await devices.click();
+  await look(page, 'device-list', 'laptop');
   await page.setViewportSize(PHONE);
+  await page.getByRole('dialog').locator(devices).click();
   await instructor.button('Not Ana’s…').last().click();
   await expect(instructor.button(/^Give$/)).toBeInViewport();
   await page.getByLabel('Or give it to another student').selectOption('Bo');
-  await inspect(page, 'device-not-theirs');
+  await inspect(page, 'device-not-theirs', PHONE_LOOKS);
   await press(page, 'Give');
   await expect(page.getByText('That device’s work now belongs to Bo.')).toBeVisible();
   expect(await deviceCounts(page)).toEqual({ Ana: 1, Bo: 2 });

@@ -8,7 +8,7 @@ test('a meeting is held for one section, with a guest from the other @picture', 
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
   await instructor.tab('Students');
-  await page.getByRole('heading', { name: 'Roster' }).click();
+  await instructor.button('Add students').click();
   await page
     .getByLabel(/^Paste names/)
     .fill(
@@ -23,7 +23,7 @@ test('a meeting is held for one section, with a guest from the other @picture', 
   await expect(page.getByRole('list', { name: 'will change section' })).toHaveText('Bo · 5003 · Friday → Thursday');
   await lookAround(page, 'sections-roster');
   await change(page, { viewport: LAPTOP, locale: 'en-US', colorScheme: 'light' });
-  await picture('roster', page.locator('details', { has: instructor.button('Upload roster') }));
+  await picture('roster', page.locator('.card', { has: instructor.button('Upload roster') }));
   await instructor.button('Upload roster').click();
   await expect(page.getByText('Roster uploaded.')).toBeVisible();
   await besideDesk(page, async (desk) => {
@@ -38,7 +38,7 @@ test('a meeting is held for one section, with a guest from the other @picture', 
   const { page: phone } = await attend(browser, instructor.code, 'Bo');
   const section = page.getByRole('combobox', { name: 'Section', exact: true }).first();
 
-  await page.getByRole('heading', { name: /^Sections/ }).click();
+  for (const name of ['Back to the students', 'More about students', 'Sections']) await instructor.button(name).click();
   await page.getByRole('checkbox', { name: 'Al · 5002' }).check();
   await instructor.button('Move students').click();
   await page.getByText('Thursday (2)', { exact: true }).click();

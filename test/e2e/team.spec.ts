@@ -37,8 +37,9 @@ test('an assistant marks their own section until the link is revoked @picture', 
   const tam = await context.newPage();
   await openInstructorLink(tam, link);
   await tam.getByRole('tab', { name: 'Students' }).click();
-  await expect(tam.getByText('Ada')).toBeVisible();
-  await expect(tam.getByText(/Zeb|Personal links/)).toHaveCount(0);
+  await expect(tam.getByRole('rowheader', { name: 'Ada' })).toBeVisible();
+  await tam.getByRole('button', { name: 'More about students' }).click();
+  await expect(tam.getByText(/Zeb|Add students|Personal links/)).toHaveCount(0);
   await tam.getByRole('tab', { name: 'Settings' }).click();
   await expect(tam.getByRole('heading', { level: 2 })).toHaveText(['Your role']);
   await tam.getByRole('tab', { name: 'Marks' }).click();
