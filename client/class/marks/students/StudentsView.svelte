@@ -213,6 +213,7 @@
     {/if}
   </div>
   {#if student && laptop.current}
+    <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (its controls take the keys) -->
     <aside class="card pad-4 stack-3 one-column" aria-labelledby={uid} onclickcapture={keepStudent}>
       <header class="row-2">
         <h2 class="heading-5 breaks" id={uid}><bdi>{nameWords(student)}</bdi></h2>
