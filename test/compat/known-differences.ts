@@ -99,8 +99,8 @@ const OTHERS_EXTENSION: KnownDifference = {
 };
 
 const CUMULATIVE_STANDINGS: KnownDifference = {
-  checks: ['wire'],
-  at: /^(mentor|reader|professor) \w+: answer\.(standings|diagnosis)\.|(: views\.(Oto|uma)\.\w+|^reader evidence: answer)\.marks\.weakest\.length$/,
+  checks: ['wire', 'stored'],
+  at: /^(mentor|reader|professor|captain|marshal) \w+: answer\.(standings|diagnosis)\.|^(.*views\.(Oto|uma)\.\w+|reader evidence: answer|Oto enterClass: answer\.class)\.marks\.weakest\.length$/,
   reason: "A standing rests on all of a student's work up to the end of a week, which includes its homework.",
 };
 
