@@ -89,7 +89,12 @@ async function expectAgreementAboutEachStudent(live, meeting) {
     expect([marks[student], phone.marks, view.marks].map((one) => one.weakest)).toEqual([weakest, weakest, weakest]);
     expect(cells.weakest).toBe(weakest.join(' '));
     if (struggle) expect(struggle.concept).toBe(weakest[0] ?? null);
-    for (const [concept, { standing }] of Object.entries(own)) expect(cells[`${concept}_standing`]).toBe(standing);
+
+    for (const [concept, { standing, right, missed }] of Object.entries(own)) {
+      const attempts = card.history.flatMap(({ outcomes }) => outcomes[concept] ?? []);
+      expect([attempts.filter(Boolean).length, attempts.length]).toEqual([right, right + missed]);
+      expect(cells[`${concept}_standing`]).toBe(standing);
+    }
   }
 }
 
