@@ -14,7 +14,7 @@ test('an instructor finds who needs help, assigns them practice, and copies who 
   const tab = (name: string) => page.getByRole('tab', { name }).click();
   const grid = page.getByRole('grid', { name: 'Students' });
   const names = grid.locator('tbody th button');
-  const panel = page.getByRole('complementary');
+  const panel = page.getByRole('tabpanel').getByRole('complementary');
   await page.goto('/');
   await press('See a live dashboard');
   await tab('Students');

@@ -32,7 +32,6 @@ test('neither a stale dialog nor a merge discards what a colleague entered', asy
 
   await adjust('rp1', { understanding: 90, participation: 40 });
   await page.getByRole('button', { name: /^Leo D not on/ }).click();
-  await page.getByRole('heading', { name: 'Student record', level: 3 }).click();
   await page.getByLabel(/^Another record/).selectOption({ label: 'Leo Diaz' });
   await expect(page.getByText(/the override of 70 will count, and 90 won’t/)).toBeVisible();
   await look(page, 'merge-clash', 'phone');
