@@ -4,7 +4,13 @@
   import { plainKey } from '#shared/engine/room/names.ts';
   import { recall, remember } from '../../platform/browser/storage.ts';
   import GridHeadings from './GridHeadings.svelte';
-  import { sortGridRows, type Cohort, type GridColumn, type GridRow, type RowOrder } from '../evidence/grids/row-order.ts';
+  import {
+    sortGridRows,
+    type Cohort,
+    type GridColumn,
+    type GridRow,
+    type RowOrder,
+  } from '../evidence/grids/row-order.ts';
   import { attachGridKeys } from '../evidence/grids/grid-keys.ts';
   import { noteTop, PAGE_ROWS } from './grid-layout.ts';
   import PageChoice from './PageChoice.svelte';

@@ -123,6 +123,11 @@
     remember('name-order', next.names);
   }
 
+  /** Using the first student's panel picks them, or a change in the order would replace it with another's. */
+  function keepStudent(): void {
+    if (picked === null && student !== undefined) onpick(student.record);
+  }
+
   function pick({ record }: Row, concept?: Concept): void {
     pressed = concept === undefined ? null : { record, concept };
     onpick(record);
@@ -187,7 +192,8 @@
     {/if}
   </div>
   {#if student && laptop.current}
-    <aside class="card pad-4 stack-3 one-column" aria-labelledby={uid}>
+    <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (its controls take the keys) -->
+    <aside class="card pad-4 stack-3 one-column" aria-labelledby={uid} onclickcapture={keepStudent}>
       <header class="row-2">
         <h2 class="heading-5 breaks" id={uid}><bdi>{nameWords(student)}</bdi></h2>
         {#if !staysOpen}

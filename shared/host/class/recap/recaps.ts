@@ -9,14 +9,26 @@ import { workIn } from '#shared/class/evidence/evidence.ts';
 import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';
 import { digestOfGame, type GameDigest } from '#shared/class/recap/game-digest.ts';
 import type { GameResult } from '#shared/class/meetings/rooms/game-result.ts';
-import { conceptsToShow, gamesToSearch, pickWorthShowing, type WorthShowing } from '#shared/class/recap/worth-showing.ts';
+import {
+  conceptsToShow,
+  gamesToSearch,
+  pickWorthShowing,
+  type WorthShowing,
+} from '#shared/class/recap/worth-showing.ts';
 import { sessionsIn } from '#shared/class/meetings/rooms/games.ts';
 import { protocolOfSitting } from '#shared/class/meetings/sittings.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import { candidatesIn, tryMoments } from '../meetings/discussion-questions.ts';
-import { logUnreadable, partsOf, readParts, readWholeGame, stoppedMovesIn, type StoppedMoves } from '../meetings/finished-games.ts';
+import {
+  logUnreadable,
+  partsOf,
+  readParts,
+  readWholeGame,
+  stoppedMovesIn,
+  type StoppedMoves,
+} from '../meetings/finished-games.ts';
 import type { GameMarker } from '../marks/game-marker.ts';
 import { digestsStream } from '../../base/stream-names.ts';
 import { readCache, writeCache } from '../base/caches.ts';
