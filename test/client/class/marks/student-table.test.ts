@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { setHiddenOnScreen } from '#client/class/base/hidden.svelte.ts';
-import { mailLinkTo } from '#client/class/marks/students/mail-link.ts';
+import { mailLinkTo } from '#client/class/whole/dashboard/students/mail-link.ts';
 import { conceptWords } from '#client/ui/words/by-id.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { settled } from '../../support/fake-socket.ts';

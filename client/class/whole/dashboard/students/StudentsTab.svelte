@@ -6,7 +6,7 @@
   import { hidden } from '#client/class/base/hidden.svelte.ts';
   import MoreMenu from '#client/class/base/parts/MoreMenu.svelte';
   import NamesSwitch from '#client/class/base/parts/NamesSwitch.svelte';
-  import TermStudents from '#client/class/marks/students/TermStudents.svelte';
+  import TermStudents from './TermStudents.svelte';
   import OutcomesSwitch from '#client/class/meetings/rooms/OutcomesSwitch.svelte';
   import Enrolment, { type EnrolmentPage } from './Enrolment.svelte';
 

@@ -2,8 +2,8 @@
   import { averageOf, weightedTotalOf, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
   import { identifiersOf } from '#shared/class/people/roster/roster.ts';
   import { m } from '#messages';
-  import { hidden } from '../../base/hidden.svelte.ts';
-  import type { Attendance } from '../attendance.ts';
+  import { hidden } from '#client/class/base/hidden.svelte.ts';
+  import type { Attendance } from '#client/class/marks/attendance.ts';
   import { mailLinkTo } from './mail-link.ts';
 
   /** The lines under a student's name: who they are, how often they came, and their average with its arithmetic. */

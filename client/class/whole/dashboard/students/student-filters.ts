@@ -12,7 +12,7 @@ import type { Outlined } from '#shared/engine/game/outline.ts';
 import { allConcepts } from '#shared/learning/questions/concepts.ts';
 import { m } from '#messages';
 import { conceptWords } from '#client/ui/words/by-id.ts';
-import type { Attendance } from '../attendance.ts';
+import type { Attendance } from '#client/class/marks/attendance.ts';
 
 export interface StudentFilter {
   readonly id: string;

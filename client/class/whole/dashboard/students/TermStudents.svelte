@@ -6,27 +6,27 @@
   import { formatCode } from '#client/platform/net/credentials.ts';
   import { offeredProtocols } from '#client/protocol.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
-  import type { DashboardProps } from '../../base/class-model.svelte.ts';
-  import type { DashboardAddress } from '../../base/dashboard-address.ts';
-  import { hidden } from '../../base/hidden.svelte.ts';
-  import { isUnstarted } from '../../meetings/meeting-list.ts';
-  import { isMeetingRunning, withoutEarlyZeros } from '../../meetings/running-meeting.ts';
-  import { sittingsSoFar } from '../../meetings/term.ts';
-  import { watchRecords } from '../../people/records.svelte.ts';
-  import { fitsSearch } from '../../people/search.ts';
-  import SectionFilter from '../../people/sections/SectionFilter.svelte';
-  import { inSection } from '../../people/sections/sections.ts';
-  import { withNamesHidden } from '../../people/student-names.ts';
-  import { attendanceIn } from '../attendance.ts';
-  import { watchStandings } from '../standings/standings.svelte.ts';
-  import { watchGradebook } from '../watch-gradebook.svelte.ts';
+  import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
+  import type { DashboardAddress } from '#client/class/base/dashboard-address.ts';
+  import { hidden } from '#client/class/base/hidden.svelte.ts';
+  import { isUnstarted } from '#client/class/meetings/meeting-list.ts';
+  import { isMeetingRunning, withoutEarlyZeros } from '#client/class/meetings/running-meeting.ts';
+  import { sittingsSoFar } from '#client/class/meetings/term.ts';
+  import { watchRecords } from '#client/class/people/records.svelte.ts';
+  import { fitsSearch } from '#client/class/people/search.ts';
+  import SectionFilter from '#client/class/people/sections/SectionFilter.svelte';
+  import { inSection } from '#client/class/people/sections/sections.ts';
+  import { withNamesHidden } from '#client/class/people/student-names.ts';
+  import { attendanceIn } from '#client/class/marks/attendance.ts';
+  import { watchStandings } from '#client/class/marks/standings/standings.svelte.ts';
+  import { watchGradebook } from '#client/class/marks/watch-gradebook.svelte.ts';
   import Addresses from './Addresses.svelte';
-  import type { StudentColumn } from './student-columns.ts';
+  import type { StudentColumn } from '#client/class/marks/students/student-columns.ts';
   import { currentHomework, needsReview, reviewFilter, weeklyFilters } from './student-filters.ts';
   import StudentFacts from './StudentFacts.svelte';
   import StudentMarks from './StudentMarks.svelte';
   import StudentRecord from './StudentRecord.svelte';
-  import StudentsView from './StudentsView.svelte';
+  import StudentsView from '#client/class/marks/students/StudentsView.svelte';
 
   /** Where every student stands now, with their attendance, this week's homework and their average. */
   interface Props extends DashboardProps {

@@ -4,7 +4,7 @@
   import { CopyToClipboard } from '#client/platform/browser/clipboard.svelte.ts';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { listed } from '#client/ui/words/text.ts';
-  import { nameWords } from '../../people/student-names.ts';
+  import { nameWords } from '#client/class/people/student-names.ts';
   import { mailLinkTo } from './mail-link.ts';
 
   /** Hands the listed students' e-mail addresses to the instructor's mail program. Without any, it copies their names. */
