@@ -12,7 +12,6 @@
     type GradebookRow,
   } from '#shared/class/marks/gradebook.ts';
   import { m } from '#messages';
-  import { dayWords } from '#client/ui/words/dates.ts';
   import { columnDetail } from '#client/ui/words/gradebook.ts';
   import { markKindWords } from '#client/ui/words/marks.ts';
   import type { DashboardAddress } from '../../base/dashboard-address.ts';
@@ -55,18 +54,11 @@
   function columnHeading(column: GradebookColumn): GridColumn {
     return {
       ...gridColumnOf(book, column, kind),
-      detail: detailOf(column),
+      // There is no room for both a meeting's topic and its day.
+      detail: (column.kind === 'meeting' && column.topic) || columnDetail(column),
       status: columnTraits(column).isLeftOut ? m.book_left_out() : column.id === running ? m.book_still_running() : '',
       open: () => (address.column = column.id),
     };
-  }
-
-  /** The date comes first, because a long title is cut short. */
-  function detailOf(column: GradebookColumn): string {
-    if (column.kind === 'meeting')
-      return [column.began !== null && dayWords(column.began), column.topic].filter(Boolean).join(' · ');
-    const isDue = column.kind === 'homework' && column.open && column.until !== null;
-    return [isDue && m.homework_due({ day: dayWords(column.until) }), columnDetail(column)].filter(Boolean).join(' · ');
   }
 </script>
 

@@ -102,14 +102,7 @@ test('a student’s section is beside their name, and can be searched for', asyn
 test('cells show a number if they count and a status if they don’t, and a filter doesn’t change the spreads', async () => {
   await open();
   expect(table()).toEqual([
-    [
-      NAMES,
-      AVERAGE,
-      'Meeting 1',
-      'Meeting 2',
-      'Meeting 3',
-      expect.stringMatching(/^Homework 1 due .* · \d+ questions$/),
-    ],
+    [NAMES, AVERAGE, 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
     ['Ann', '85', '90 was 33 · note', 'Excused', 'No mark', '80'],
     ['Bob not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', 'Begun'],
     ['Cy not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', 'Begun'],

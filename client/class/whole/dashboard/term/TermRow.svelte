@@ -218,21 +218,23 @@
       display: none;
     }
   }
-  /* The row becomes a card. */
-  @media not all and (min-width: 62rem) {
-    .meeting {
-      flex: 1 1 0;
-      order: -2;
-    }
-    .more {
-      order: -1;
-    }
+  @media not all and (min-width: 75rem) {
     .replay {
       width: var(--touch);
       padding: 0;
     }
     .replay span {
       display: none;
+    }
+  }
+  /* The row becomes a card. */
+  @media not all and (min-width: 62rem) {
+    .meeting {
+      flex: 1 1 calc(100% - 6rem);
+      order: -2;
+    }
+    .more {
+      order: -1;
     }
     td:not(.more) {
       flex: 1 1 100%;
