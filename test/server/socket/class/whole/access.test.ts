@@ -71,6 +71,7 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       results: { assignment: 1 },
       recap: { meeting: 1 },
       gameResults: {},
+      trend: {},
       breaches: { sessions: [session] },
       deeds: { sessions: [session] },
       lesson: { lesson: 'ours' },
@@ -78,7 +79,6 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
     readGame: { session: { session } },
     readStudent: {
       evidence: { scope: { meeting: 1 }, who: record },
-      trend: {},
       studentWork: { record },
       markHistory: { record, column },
       'records let-in': { students: [student] },
