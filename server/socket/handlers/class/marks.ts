@@ -109,7 +109,8 @@ export const MARKS_HANDLERS = {
     // As in the dashboard's tables, a student without a section is counted only with the whole class.
     const isCounted = (id: string): boolean => sees(id) && (!section || personalData.sectionOf(id) === section);
     const weeks: WeekCounts[] = [];
-    const count = ({ meeting: week }: Week) => weeks.push(countsIn({ ...viewed, week }, personalData.register, {}, isCounted));
+    const count = ({ meeting: week }: Week) =>
+      weeks.push(countsIn({ ...viewed, week }, personalData.register, {}, isCounted));
     await inSteps(weeksIn(viewed.state), deps.clock, count, recordsIn(personalData.register).length * CELL_WEIGHT);
     const standings = onlySeen(standingsIn(viewed, personalData.register), isCounted);
     return { ok: true, weeks, needs: classNeeds(classroom.protocols, standings) };
