@@ -65,7 +65,7 @@
 {/snippet}
 
 {#if Object.keys(standings).length > 0}
-  <section class="stack-3 one-column" aria-labelledby={uid}>
+  <section class="stack-3 one-column readable" aria-labelledby={uid}>
     <svelte:element this={`h${level}`} class="heading-5" id={uid}>{m.marks_where_you_stand()}</svelte:element>
     {#if needs.length > 0}
       <div class="stack-1 one-column">
