@@ -1,9 +1,9 @@
-/** The grid of a running meeting, and what the next meeting's page makes of the last. */
+/** The table of students in a running meeting, and what the next meeting's page makes of the last. */
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import LastMeeting from '#client/class/marks/standings/LastMeeting.svelte';
 import { setHiddenOnScreen } from '#client/class/base/hidden.svelte.ts';
-import ClassConcepts from '#client/class/marks/standings/ClassConcepts.svelte';
+import MeetingStudents from '#client/class/marks/students/MeetingStudents.svelte';
 import { runningMistakes } from '#client/class/meetings/rooms/people.ts';
 import { AGENDAS, BATTLE_AGENDAS, minutesOf, withIds } from '#shared/class/meetings/agenda/agenda.ts';
 import { agenda } from '../../support/agenda.ts';
@@ -40,20 +40,21 @@ function show(Component, standings, rest, props = {}) {
   return { taught, request };
 }
 
-test('the grid lists everyone before anybody has moved', () => {
-  show(ClassConcepts, {}, { students: STUDENTS, rooms: [] });
+test('the table lists everyone before anybody has moved', () => {
+  show(MeetingStudents, {}, { students: STUDENTS, rooms: [] });
   expect(screen.getAllByRole('rowheader').map(({ textContent }) => textContent.trim())).toEqual(
     expect.arrayContaining(['Ann', 'Bo', 'Cy']),
   );
 });
 
-test('the grid ticks a slip among many right attempts, and “Hide outcomes” blanks it', async () => {
-  show(ClassConcepts, STANDINGS, { students: STUDENTS, rooms: [] });
+test('the table ticks a slip among many right attempts, and “Hide outcomes” blanks it', async () => {
+  show(MeetingStudents, STANDINGS, { students: STUDENTS, rooms: [] });
   const grid = screen.getByRole('grid');
-  await within(grid).findByRole('button', { name: 'Bo, Promising: understood 16/17' });
-  expect(grid.textContent).toContain('3 need work');
+  await within(grid).findByRole('button', { name: 'Bo, Promising: Understood · 16 of 17 right' });
+  const totals = within(within(grid).getByRole('row', { name: /^Need work/ })).getAllByText(/^[1-9]$/);
+  expect(totals.map(({ textContent }) => textContent)).toEqual(['1', '2', '3']);
   await fireEvent.click(screen.getByRole('button', { name: 'Hide outcomes' }));
-  expect(grid.innerHTML).not.toMatch(/need work|needs work|understood|16\/17/);
+  expect(grid.innerHTML).not.toMatch(/needs? work|understood|16 of 17/i);
   expect(grid.textContent).toContain('Bo');
 });
 
@@ -66,7 +67,7 @@ test.each([
     ],
   ],
   ['over', []],
-])('a mistake, or being stuck on a rule, shows in the grid only while its game is on (%s)', (phase, expected) => {
+])('a mistake, or being stuck on a rule, shows in the table only while its game is on (%s)', (phase, expected) => {
   const nothing = { decisions: [], away: [], covered: [], tasks: [], idle: [], moved: [] };
   const summary = { ...nothing, phase, session: 'g1', slips: [{ seat: 'A1', rule: 'G3' }] };
   const room = { code: 'ROOM01', number: 1, now: 0, away: [], summary, protocol: paxos };
@@ -79,10 +80,10 @@ const preparing = (steps) => ({ meeting: 2, agenda: { ...agenda(), steps } });
 
 test('one press opens the meeting with a discussion of each of the two weakest concepts', async () => {
   const { taught, request } = show(LastMeeting, STANDINGS, preparing(STEPS), { meeting: 1, section: 'Mon' });
-  const button = await screen.findByRole('button', { name: 'Open by discussing “Picking the time” and “Reporting”' });
+  const button = await screen.findByRole('button', { name: 'Discuss the top two in meeting 2' });
   expect(request).toHaveBeenCalledWith('standings', { scope: { meeting: 1 }, section: 'Mon' });
   expect(screen.getByRole('region').textContent).toMatch(
-    /Picking the time · 3 of 3 need work.*Promising · 2 of 2 got it wrong, and 1 of them needs work/s,
+    /Picking the time\s+3 of 3 need work.*Promising\s+1 of 2 needs work/s,
   );
   await fireEvent.click(button);
   const openers = ['choosing', 'reporting'].map((concept) => ({ kind: 'discuss', concept }));
@@ -108,5 +109,5 @@ test.each([
 test('a concept that the agenda already discusses isn’t offered again', async () => {
   const steps = STEPS.toSpliced(1, 0, { id: 'd', kind: 'discuss', minutes: 4, concept: 'choosing' });
   show(LastMeeting, STANDINGS, preparing(steps), { meeting: 1 });
-  expect((await screen.findByRole('button')).textContent.trim()).toBe('Open by discussing “Reporting”');
+  expect((await screen.findByRole('button')).textContent.trim()).toBe('Discuss “Reporting” in meeting 2');
 });

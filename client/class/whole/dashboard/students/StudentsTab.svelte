@@ -6,7 +6,7 @@
   import { hidden } from '#client/class/base/hidden.svelte.ts';
   import MoreMenu from '#client/class/base/parts/MoreMenu.svelte';
   import NamesSwitch from '#client/class/base/parts/NamesSwitch.svelte';
-  import TermStudents from '#client/class/marks/students/TermStudents.svelte';
+  import TermStudents from './TermStudents.svelte';
   import OutcomesSwitch from '#client/class/meetings/rooms/OutcomesSwitch.svelte';
   import Enrolment, { type EnrolmentPage } from './Enrolment.svelte';
 
@@ -15,6 +15,12 @@
   const uid = $props.id();
   const mayEdit = $derived(model.may('co-instructor'));
   let page = $state<EnrolmentPage | null>(null);
+
+  // A notice above the tab may ask for some students while another page covers the table.
+  $effect.pre(() => {
+    void address.filter;
+    page = null;
+  });
 
   async function showTable(): Promise<void> {
     page = null;
@@ -45,10 +51,10 @@
   </MoreMenu>
 {/snippet}
 
-{#if page === null}
+<div hidden={page !== null}>
   <h2 class="hidden">{m.dashboard_tab_students()}</h2>
   <TermStudents {model} {view} {address} {tools}>
     {#snippet firstStep()}{@render add(true)}{/snippet}
   </TermStudents>
-{/if}
+</div>
 {#if mayEdit}<Enrolment {model} {view} {page} onback={() => void showTable()} />{/if}

@@ -6,27 +6,27 @@
   import { formatCode } from '#client/platform/net/credentials.ts';
   import { offeredProtocols } from '#client/protocol.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
-  import type { DashboardProps } from '../../base/class-model.svelte.ts';
-  import type { DashboardAddress } from '../../base/dashboard-address.ts';
-  import { hidden } from '../../base/hidden.svelte.ts';
-  import { isUnstarted } from '../../meetings/meeting-list.ts';
-  import { isMeetingRunning, withoutEarlyZeros } from '../../meetings/running-meeting.ts';
-  import { sittingsSoFar } from '../../meetings/term.ts';
-  import { watchRecords } from '../../people/records.svelte.ts';
-  import { fitsSearch } from '../../people/search.ts';
-  import SectionFilter from '../../people/sections/SectionFilter.svelte';
-  import { inSection } from '../../people/sections/sections.ts';
-  import { withNamesHidden } from '../../people/student-names.ts';
-  import { attendanceIn } from '../attendance.ts';
-  import { watchStandings } from '../standings/standings.svelte.ts';
-  import { watchGradebook } from '../watch-gradebook.svelte.ts';
+  import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
+  import type { DashboardAddress } from '#client/class/base/dashboard-address.ts';
+  import { hidden } from '#client/class/base/hidden.svelte.ts';
+  import { isUnstarted } from '#client/class/meetings/meeting-list.ts';
+  import { isMeetingRunning, withoutEarlyZeros } from '#client/class/meetings/running-meeting.ts';
+  import { sittingsSoFar } from '#client/class/meetings/term.ts';
+  import { watchRecords } from '#client/class/people/records.svelte.ts';
+  import { fitsSearch } from '#client/class/people/search.ts';
+  import SectionFilter from '#client/class/people/sections/SectionFilter.svelte';
+  import { inSection } from '#client/class/people/sections/sections.ts';
+  import { withNamesHidden } from '#client/class/people/student-names.ts';
+  import { attendanceIn } from '#client/class/marks/attendance.ts';
+  import { watchStandings } from '#client/class/marks/standings/standings.svelte.ts';
+  import { watchGradebook } from '#client/class/marks/watch-gradebook.svelte.ts';
   import Addresses from './Addresses.svelte';
-  import type { StudentColumn } from './student-columns.ts';
+  import type { StudentColumn } from '#client/class/marks/students/student-columns.ts';
   import { currentHomework, needsReview, reviewFilter, weeklyFilters } from './student-filters.ts';
   import StudentFacts from './StudentFacts.svelte';
   import StudentMarks from './StudentMarks.svelte';
   import StudentRecord from './StudentRecord.svelte';
-  import StudentsView from './StudentsView.svelte';
+  import StudentsView from '#client/class/marks/students/StudentsView.svelte';
 
   /** Where every student stands now, with their attendance, this week's homework and their average. */
   interface Props extends DashboardProps {
@@ -51,7 +51,7 @@
   const fetched = watchStandings(() => ({ model, view }));
   const records = untrack(() => watchRecords(model));
 
-  let section = $state<string | null>(null);
+  let section = $state(untrack(() => address.section));
   let search = $state('');
   let hasDeleted = $state(false);
 
@@ -85,6 +85,7 @@
   const picked = $derived(
     everyone.find((row) => [row, ...row.merged].some(({ record }) => record === address.student)),
   );
+  const isGone = $derived(book !== null && address.student !== null && picked === undefined);
 
   const homework = $derived(
     book?.columns.find(({ kind, id }) => kind === 'homework' && id === address.filter) ??
@@ -192,7 +193,7 @@
     <div class="end line-2">{@render tools(everyone.length === 0)}</div>
   </div>
   <Fault of={gradebook.refusal ?? fetched.refusal} />
-  <p class="no-gap bold" role="status">{hasDeleted ? m.student_delete_done() : ''}</p>
+  <p class="no-gap bold" role="status">{isGone ? (hasDeleted ? m.student_delete_done() : m.student_gone()) : ''}</p>
   {#if book === null || fetched.answer === null}
     {#if (gradebook.refusal ?? fetched.refusal) === null}<p class="quiet" role="status">{m.keep_coming()}</p>{/if}
   {:else if everyone.length === 0}
@@ -202,9 +203,9 @@
       <p>{@render firstStep()}</p>
     </div>
   {:else}
-    {const shown = $derived(book)}
+    {const shown = $derived({ ...book, rows: everyone })}
     {#if filter !== undefined && filter.id !== 'review' && rows.length > 0 && !hidden.names}
-      {#key rows}
+      {#key rows.map(({ record }) => record).join()}
         <div class="tools"><Addresses {rows} /></div>
       {/key}
     {:else if book.columns.length === 0 && !isMeetingRunning(view)}
@@ -225,17 +226,15 @@
       {isBehind}
       {remarkOn}
       picked={picked ?? null}
-      staysOpen
+      staysOpen={!isGone}
       onpick={pick}
     >
       {#snippet above(row: GradebookRow)}<StudentFacts book={shown} {row} meetings={attendanceOf(row)} />{/snippet}
       {#snippet below(row: GradebookRow)}
-        {#if !hidden.outcomes}
-          {#key row.record}<StudentMarks {model} {view} book={shown} {row} refresh={gradebook.refresh} />{/key}
-        {/if}
-        {#if !hidden.names}
-          {const record = $derived(picked ? (address.student ?? row.record) : row.record)}
-          {#key record}
+        {const record = $derived(address.student ?? row.record)}
+        {#key record}
+          {#if !hidden.outcomes}<StudentMarks {model} {view} book={shown} {row} refresh={gradebook.refresh} />{/if}
+          {#if !hidden.names}
             <StudentRecord
               {model}
               {records}
@@ -243,8 +242,8 @@
               isReview={needsReview(row)}
               ondeleted={() => (hasDeleted = true)}
             />
-          {/key}
-        {/if}
+          {/if}
+        {/key}
       {/snippet}
     </StudentsView>
   {/if}
