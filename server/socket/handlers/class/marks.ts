@@ -116,11 +116,11 @@ export const MARKS_HANDLERS = {
     return { ok: true, weeks, needs: classNeeds(classroom.protocols, standings) };
   }),
 
-  studentWork: asInstructor(async (classroom, { record: id, scope }) => {
+  studentWork: asInstructor(async (classroom, { record: id, scope }, { deps }) => {
     const viewed = await loadWeek(classroom, scope);
     const record = classroom.personalData.recordOf(id);
     if (record === null) return refused('unknown-student');
-    return { ok: true, ...(await studentWorkView(classroom, viewed, record)) };
+    return { ok: true, ...(await studentWorkView(classroom, deps.clock, viewed, record)) };
   }),
 
   gradebook: asInstructor(async (classroom, _, { sees, deps }) => {

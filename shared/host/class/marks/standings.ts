@@ -60,6 +60,7 @@ async function tallyInSteps({ personalData }: Loading, clock: Clock, viewed: Wee
 /** Of the earlier weeks, it loads only the work with each concept's latest uncleared miss, because a shelf holds a whole class's. */
 export async function studentWorkView(
   { protocols, archive }: Loading,
+  clock: Clock,
   viewed: WeekInView,
   record: StudentRecord,
 ): Promise<StudentWorkView> {
@@ -75,6 +76,8 @@ export async function studentWorkView(
         return week.meeting === viewed.week || (missedIn !== undefined && scopeKey(missedIn) === key);
       };
       if (![null, ...Object.keys(standings)].some(isWanted)) continue;
+      // Generating a piece's questions takes long enough for other work to go first.
+      await new Promise<void>((resolve) => clock.soon(resolve));
       const evidence = evidenceOfPiece(protocols, await archive.recall(stored), piece, ({ concept }) =>
         isWanted(concept),
       );
