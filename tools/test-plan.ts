@@ -63,7 +63,7 @@ const AREAS: Readonly<Record<string, readonly string[]>> = {
   ],
   meetings: ['{shared,client}/class/**/*', 'e2e/{class*,demo,desk-places,discussion,quiz,rehearsal,*material,slide*}'],
   term: [
-    'conformance/whose-work/*',
+    'conformance/{standings,whose-work}/*',
     'server/{socket,sign-in}/**/*',
     'e2e/{assignment,course-homework,keyring,*-links,meetings,namesakes,second-device,sections,sign-*,team,term,two-instructors,upload-marks}',
   ],
