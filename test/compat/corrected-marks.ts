@@ -38,6 +38,11 @@ export const WITH_WAITING_WORK: Record<string, string[]> = {
   '30dc7ffe': ['Eve', 'Link Foreign', 'Waiting Homework', 'Waiting Proven', 'Waiting Repeat', 'Waiting Ticket'],
 };
 
+/** Concepts' percentages that were blank, because a week's homework didn't count while its student sat in the meeting. */
+export const COUNTED_DURING_MEETING: Record<string, string[]> = {
+  '30dc7ffe': ['homework_24, Zoe: voting'],
+};
+
 /**
  * Homework with hidden answers that was blank for everybody while another section, or one student with an extension, could still
  * answer. It now counts from each student's own deadline. By the release's commit and the day of the export.

@@ -16,7 +16,7 @@ import { shownSteps } from '#shared/class/meetings/agenda/shown-agenda.ts';
 import { FALLBACK_STEPS } from '#shared/class/meetings/agenda/agenda.ts';
 import { classStream } from '#shared/host/base/stream-names.ts';
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
-import { CORRECTED_CELLS, COUNTED_SOONER, WITH_WAITING_WORK } from './corrected-marks.ts';
+import { CORRECTED_CELLS, COUNTED_DURING_MEETING, COUNTED_SOONER, WITH_WAITING_WORK } from './corrected-marks.ts';
 import { BREAKDOWN } from './known-differences.ts';
 import { columnTraits } from '#shared/class/marks/gradebook.ts';
 
@@ -94,6 +94,7 @@ function correctedIn(commit: string, day: string, after: Files) {
     const isAbout = (id: string) => file === id || namesColumn(field, id);
     if (cells.some(isAbout)) return true;
     if (isSooner && isAbout(sooner) && ['', 'pending'].includes(was[field])) return true;
+    if (COUNTED_DURING_MEETING[commit]?.includes(`${file}, ${name}: ${field}`)) return true;
     if (CONCEPTS.includes(field)) return WITH_WAITING_WORK[commit]?.includes(name) ?? false;
     const isAverage = field === 'grade' && /^(understanding|participation)$/.test(file);
     return isAverage && (isSooner || cells.length > 0);

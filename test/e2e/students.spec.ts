@@ -17,6 +17,7 @@ test('an instructor finds who needs help, assigns them practice, and copies who 
   const panel = page.getByRole('tabpanel').getByRole('complementary');
   await page.goto('/');
   await press('See a live dashboard');
+  await expect(page.getByRole('list', { name: 'Rooms' }).getByRole('heading')).toHaveCount(4);
   await tab('Students');
 
   await test.step('the whole class fits the screen, beside what the student most in need believes', async () => {
@@ -51,7 +52,8 @@ test('an instructor finds who needs help, assigns them practice, and copies who 
     await followUp.click();
     await expect(page.getByRole('button', { pressed: true })).toHaveText(`${count} haven’t done homework 2`);
     await expect(names).toHaveCount(count);
-    await press(/^Copy /);
+    await expect(page.getByRole('link', { name: `Write to these ${count}` })).toHaveAttribute('href', /^mailto:\?bcc=/);
+    await press('Copy addresses');
     await expect(page.getByText('Copied.')).toBeVisible();
     expect((await page.evaluate(() => navigator.clipboard.readText())).split(', ')).toHaveLength(count);
   });
