@@ -97,7 +97,7 @@ export async function openStudents({
     await waitFor(() => expect(counts()).toEqual(expected));
     await settled();
   }
-  return { address, replies, sent, taught, change };
+  return { address, request, replies, sent, taught, change };
 }
 
 function held(number: number) {

@@ -107,11 +107,11 @@ describe('“Assign practice”', () => {
   });
 
   test.each([
-    [{ standings: {}, week: 2 }, /^Practice would give away answers/],
+    [{ ok: true, standings: {}, week: 2 }, /^Practice would give away answers/],
     [refused('bad-token'), /Your access has expired/],
   ])('says why it can’t be done: %#', async (reply, words) => {
-    const { replies } = await openStudents();
-    replies.standings = reply;
+    const { request } = await openStudents();
+    request.mockResolvedValueOnce(reply);
     await press('Assign practice');
     await screen.findByText(words);
     expect(screen.queryByRole('dialog')).toBeNull();
