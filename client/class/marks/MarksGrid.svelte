@@ -1,5 +1,5 @@
 <script lang="ts" generics="Row extends GridRow">
-  import { onMount, type Snippet } from 'svelte';
+  import type { Snippet } from 'svelte';
   import { grouped } from '#shared/class/base/collections.ts';
   import { plainKey } from '#shared/engine/room/names.ts';
   import { recall, remember } from '../../platform/browser/storage.ts';
@@ -12,7 +12,7 @@
     type RowOrder,
   } from '../evidence/grids/row-order.ts';
   import { attachGridKeys } from '../evidence/grids/grid-keys.ts';
-  import { noteTop, PAGE_ROWS } from './grid-layout.ts';
+  import { noteTop, ONE_SCREEN, PAGE_ROWS, pagedRows } from './grid-layout.svelte.ts';
   import PageChoice from './PageChoice.svelte';
   import StudentName from './StudentName.svelte';
 
@@ -37,17 +37,8 @@
 
   let chosenPage = $state(0);
   const page = $derived(chosenPage * PAGE_ROWS < rows.length ? chosenPage : 0);
-
-  /** The rows of a class up to this size shrink to fit the screen. */
-  const ONE_SCREEN = 36;
-  /** A large class's first screen is drawn at once, and the rest of its page after a pause in milliseconds. */
-  const REST_MS = 150;
-  let drawn = $state(ONE_SCREEN);
-  onMount(() => {
-    const timer = setTimeout(() => (drawn = PAGE_ROWS), REST_MS);
-    return () => clearTimeout(timer);
-  });
-  const shown = $derived(sortGridRows(rows, order).slice(page * PAGE_ROWS, page * PAGE_ROWS + drawn));
+  const rowsOf = pagedRows();
+  const shown = $derived(rowsOf(sortGridRows(rows, order), page));
   const namesakes = $derived(grouped(rows, ({ name }) => [plainKey(name ?? '')]));
 
   /** The height of the headings, in pixels. The rows share the rest of the screen. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '#messages';
   import Choice from '../../ui/parts/Choice.svelte';
-  import { PAGE_ROWS } from './grid-layout.ts';
+  import { PAGE_ROWS } from './grid-layout.svelte.ts';
 
   /** Picks a page of a long list of students. It appears only if there are several. */
   let { count, page, onchange }: { count: number; page: number; onchange: (page: number) => void } = $props();

@@ -77,6 +77,8 @@ export interface Syllabus {
   readonly ruleConcepts: Readonly<Record<string, string>>;
   /** Exceptions to that, by rule and then by the kind of letter that the move answers. */
   readonly replyConcepts?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** By rule: the misconceptions that lead a player to break it. */
+  readonly ruleBeliefs?: Readonly<Record<string, readonly string[]>>;
   /** The concepts that a habit, such as always saying yes, gets partly right. */
   readonly sides?: Sides;
 }

@@ -41,6 +41,10 @@ export function conceptOfRule(protocols: Outlined, rule: RuleId, answered = ''):
   return exception ?? conceptIn(protocols, 'ruleConcepts', rule);
 }
 
+export function leadsToBreaking(protocols: Outlined, misconception: Misconception, rule: RuleId): boolean {
+  return syllabuses(protocols).some(({ ruleBeliefs }) => ruleBeliefs?.[rule]?.includes(misconception));
+}
+
 /** Undefined for a concept that no habit gets partly right. */
 export function sidesOf(protocols: Outlined, concept: Concept): Sides | undefined {
   return protocols.find(({ outline }) => outline.syllabus?.sides?.needed[concept])?.outline.syllabus?.sides;

@@ -4,6 +4,7 @@ import {
   MISCONCEPTIONS,
   OWN_GAME_TOPICS,
   REPLY_CONCEPTS,
+  RULE_BELIEFS,
   RULE_CONCEPTS,
   TOPICS,
 } from './questions/concepts.ts';
@@ -35,6 +36,7 @@ export const outline = {
     ownGameTopics: OWN_GAME_TOPICS,
     misconceptions: MISCONCEPTIONS,
     ruleConcepts: RULE_CONCEPTS,
+    ruleBeliefs: RULE_BELIEFS,
     replyConcepts: REPLY_CONCEPTS,
     sides: SIDES,
   },

@@ -15,6 +15,7 @@
   import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
   import { nameWords } from '../../people/student-names.ts';
   import { type StandingsByRecord, type StudentColumn } from './student-columns.ts';
+  import { ONE_SCREEN } from '../grid-layout.svelte.ts';
   import StudentName from '../StudentName.svelte';
 
   type Sorting = Omit<RowOrder<Row>, 'column'> & { readonly by: string | null };
@@ -51,9 +52,6 @@
     onpick,
   }: Props = $props();
 
-  /** The rows of a class up to this size shrink to fit the screen. */
-  const ONE_SCREEN = 30;
-
   const namesakes = $derived(grouped(cohort, ({ name }) => [plainKey(name ?? '')]));
   const direction = $derived(sorting.isDescending ? 'descending' : 'ascending');
 
@@ -81,7 +79,7 @@
   <td class={{ some: count > 0 }}>{count}</td>
 {/snippet}
 
-<div class="scrolls card" style:--rows={rows.length > ONE_SCREEN ? 24 : Math.max(1, rows.length)}>
+<div class="scrolls card" style:--rows={rows.length >= ONE_SCREEN ? 24 : Math.max(1, rows.length)}>
   <table role="grid" aria-label={label} {@attach attachGridKeys}>
     <thead>
       <tr>
@@ -174,7 +172,7 @@
 <style>
   .scrolls {
     /* The headings take the rest of the height. */
-    --row: clamp(1.2rem, (var(--height) - 6.75rem) / var(--rows), 2.25rem);
+    --row: clamp(1.2rem, (var(--height) - 7.25rem) / var(--rows), 2.25rem);
     position: relative;
     /* Keeps the focused cell clear of the headings and the names. */
     scroll-padding: 7rem 0 0 10rem;
@@ -254,12 +252,12 @@
     border-inline-start: 1px solid var(--sunk);
   }
   tr > :global(:last-child) {
-    padding-inline-end: var(--s-2);
+    padding-inline-end: var(--s-1);
   }
   .name {
     position: sticky;
     left: 0;
-    padding-inline: var(--s-3) var(--s-1);
+    padding-inline: var(--s-2) 0;
     background: inherit;
     text-align: start;
   }

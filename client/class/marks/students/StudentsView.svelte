@@ -15,7 +15,7 @@
   import { sortGridRows, type GridRow, type RowOrder } from '../../evidence/grids/row-order.ts';
   import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
   import { nameWords } from '../../people/student-names.ts';
-  import { noteTop, PAGE_ROWS } from '../grid-layout.ts';
+  import { noteTop, PAGE_ROWS, pagedRows } from '../grid-layout.svelte.ts';
   import PageChoice from '../PageChoice.svelte';
   import {
     conceptColumn,
@@ -115,7 +115,8 @@
     const wanted = chosenPage ?? Math.floor(sorted.findIndex(({ record }) => record === picked?.record) / PAGE_ROWS);
     return wanted > 0 && wanted * PAGE_ROWS < sorted.length ? wanted : 0;
   });
-  const onPage = $derived(sorted.slice(page * PAGE_ROWS, (page + 1) * PAGE_ROWS));
+  const rowsOf = pagedRows();
+  const onPage = $derived(rowsOf(sorted, page));
 
   function sort(next: typeof sorting): void {
     sorting = next;

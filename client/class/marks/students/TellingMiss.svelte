@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ConceptStanding } from '#shared/class/evidence/standing.ts';
-  import type { Concept } from '#shared/learning/questions/concepts.ts';
+  import { leadsToBreaking, type Concept } from '#shared/learning/questions/concepts.ts';
   import type { EvidenceView, StudentWorkView } from '#shared/wire/marks-view.ts';
   import { m } from '#messages';
   import AnswerText from '#client/learning/questions/AnswerText.svelte';
@@ -9,7 +9,7 @@
   import { offeredProtocols } from '#client/protocol.ts';
   import MoveEvidence from '../../evidence/MoveEvidence.svelte';
 
-  /** The one miss that best shows what a student believes: their own move if there is one, or else an answer. */
+  /** The one miss that best shows what a student believes: their own move if one follows from that belief, or else an answer. */
   let { work, concept, standing }: { work: StudentWorkView['work']; concept: Concept; standing: ConceptStanding } =
     $props();
 
@@ -18,8 +18,13 @@
     work.flatMap(({ evidence }) => evidence).filter((one) => one.concept === concept && one.outcome === 'wrong'),
   );
   const isAnswer = ({ source }: EvidenceView): boolean => source.kind !== 'move' && source.answered !== null;
+  function isTellingMove({ source }: EvidenceView): boolean {
+    if (source.kind !== 'move' || source.rule === null) return false;
+    const { misconception, rule } = standing;
+    return misconception ? leadsToBreaking(protocols, misconception, source.rule) : source.rule === rule;
+  }
   const { source } = $derived(
-    misses.findLast((one) => one.source.kind === 'move' && one.source.rule === standing.rule) ??
+    misses.findLast(isTellingMove) ??
       misses.findLast((one) => isAnswer(one) && one.misconception === standing.misconception) ??
       misses.findLast(isAnswer) ?? { source: undefined },
   );

@@ -94,6 +94,23 @@ export const RULE_CONCEPTS: Readonly<Record<RuleId, Concept>> = {
   D4: 'choosing',
 };
 
+export const RULE_BELIEFS = {
+  G1: ['lower-may-be-promised'],
+  G2: ['memory-is-enough'],
+  G3: ['lower-may-be-accepted'],
+  G4: ['report-nothing'],
+  G5: ['report-first', 'report-promised-number', 'report-unaccepted'],
+  G6: ['report-unaccepted'],
+  G8: ['memory-is-enough'],
+  G9: ['accepting-keeps-promise'],
+  G10: ['promise-erases-vote', 'rejection-is-recorded'],
+  L1: ['promise-is-final', 'promise-binds-value', 'value-never-changes'],
+  O1: ['minority-is-enough'],
+  O2: ['duplicates-count', 'old-promises-count'],
+  O3: ['own-value'],
+  O4: ['most-frequent', 'last-delivered', 'first-delivered'],
+} as const satisfies Partial<Record<RuleId, readonly Misconception[]>>;
+
 /** Refusing an accept is a decision about accepting. */
 export const REPLY_CONCEPTS = { L1: { accept: 'accepting' }, L2: { accept: 'accepting' } } as const;
 

@@ -49,7 +49,8 @@
   const protocols = offeredProtocols();
   const gradebook = watchGradebook(() => ({ model, view }));
   const fetched = watchStandings(() => ({ model, view }));
-  const records = untrack(() => watchRecords(model));
+  /** Only the panel's last part needs these, so they don't hold up the table. */
+  const records = untrack(() => watchRecords(model, () => gradebook.answer !== null && fetched.answer !== null));
 
   let section = $state(untrack(() => address.section));
   let search = $state('');
@@ -140,7 +141,7 @@
 
 {#snippet cameCell(row: GradebookRow)}
   {const { count, all } = $derived(cameTo(row))}
-  <td class={{ wanting: count < all }}>
+  <td class={['status', { wanting: count < all }]}>
     <span aria-hidden="true">
       {#if all > MAX_DOTS}
         {count}/{all}
@@ -254,6 +255,9 @@
     .tools {
       --touch: 2.25rem;
     }
+  }
+  input::placeholder {
+    color: var(--ink-3);
   }
   input {
     flex: 0 1 10rem;
