@@ -1,5 +1,5 @@
 /**
- * Keeps the demonstration's past (ADR 75). The store has one compressed copy of it, so a demonstration outlives the build that it
+ * Keeps the demonstration's past (ADR 74). The store has one compressed copy of it, so a demonstration outlives the build that it
  * began under, and opens on any server.
  */
 import { readFile } from 'node:fs/promises';

@@ -1,5 +1,5 @@
 /**
- * Reads the past with which the demonstration begins (ADR 75). All visitors share it, so it has blanks for words, and its dates
+ * Reads the past with which the demonstration begins (ADR 74). All visitors share it, so it has blanks for words, and its dates
  * lie in a far future. Both are filled in on reading.
  */
 import type { ClassPast } from '#shared/class/base/past.ts';
