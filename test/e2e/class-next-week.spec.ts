@@ -46,7 +46,7 @@ test('the next meeting opens with what the last one’s exit ticket left to do @
 
   await instructor.rule({ type: 'next-meeting', from: 1 });
   const needs = page.getByRole('region', { name: 'Still needed after meeting 1' });
-  await expect(needs).toContainText(/Picking the time\s+4 of 12 need work.*Reporting\s+3 of 12 got it wrong/s);
+  await expect(needs).toContainText(/Picking the time\s+4 need work.*Reporting\s+3 got it wrong/s);
   await look(page, 'last-week-teach', 'laptop');
   await page.setViewportSize(PHONE);
   await look(page, 'last-week-teach', 'phone');

@@ -42,7 +42,7 @@ test('an instructor finds who needs help, assigns them practice, and copies who 
     await press('Assign practice');
     await page.getByRole('dialog').getByRole('button', { name: 'Assign', exact: true }).click();
     await expect(panel).toContainText('Assigned.');
-    await expect(page.getByRole('button', { name: /^1 hasn’t done homework/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: /^1 hasn’t finished homework/ })).toBeVisible();
   });
 
   await test.step('a count on the Meetings tab leads to as many students, who can be copied', async () => {
@@ -50,7 +50,7 @@ test('an instructor finds who needs help, assigns them practice, and copies who 
     const followUp = page.getByRole('button', { name: /^\d+ .*finish(ed)? homework 2/ });
     const count = Number.parseInt(await followUp.innerText());
     await followUp.click();
-    await expect(page.getByRole('button', { pressed: true })).toHaveText(`${count} haven’t done homework 2`);
+    await expect(page.getByRole('button', { pressed: true })).toHaveText(`${count} haven’t finished homework 2`);
     await expect(names).toHaveCount(count);
     await expect(page.getByRole('link', { name: `Write to these ${count}` })).toHaveAttribute('href', /^mailto:\?bcc=/);
     await press('Copy addresses');

@@ -11,8 +11,8 @@
     <Icon name="check" />
   {:else if standing === 'needs-work'}
     <Icon name="close" />
-  {:else}
-    {standing === 'too-little' ? '?' : '·'}
+  {:else if standing === 'too-little'}
+    ?
   {/if}
 </span>
 

@@ -45,9 +45,10 @@
   let headings = $state(0);
   let isScrolled = $state(false);
 
-  /** A term that is wider than a laptop opens on its latest weeks, while the names and averages stay in view. */
+  /** A term that is much wider than a laptop opens on its latest weeks, while the names and averages stay in view. */
   function scrollToLatest(box: HTMLElement): void {
-    if (matchMedia('(min-width: 62rem)').matches) box.scrollLeft = box.scrollWidth;
+    const isMuchWider = box.scrollWidth > 1.25 * box.clientWidth;
+    if (isMuchWider && matchMedia('(min-width: 62rem)').matches) box.scrollLeft = box.scrollWidth;
   }
 
   function sort(next: RowOrder<Row>): void {
@@ -92,8 +93,8 @@
     --room: max(100dvh - var(--top, 0px) - var(--s-3), 70dvh);
     --least-row: 1.0625rem;
     --row: clamp(var(--least-row), (var(--room) - var(--headings) - 2px) / var(--rows), 2.25rem);
-    --names: 13.5rem;
-    --column: 10.5rem;
+    --names: 12.5rem;
+    --column: 9rem;
     --pinned-width: var(--names);
     --gutter: 3.25rem;
     position: relative;

@@ -24,8 +24,10 @@
 </script>
 
 <span class="chart">
-  <b class="heading-4">{median ?? '–'}</b>
-  <span class="median small quiet">{m.spread_median()}</span>
+  <span class="median">
+    <span class="small quiet">{m.spread_median()}</span>
+    <b class="heading-4">{median ?? '–'}</b>
+  </span>
   <span class="bins" role="img" aria-label={filled.join(m.list_comma())} aria-hidden={count === 0}>
     {#each bins as { size, isLow, words }, i (i)}
       <span title={words}>
@@ -47,18 +49,16 @@
     grid-template-columns: var(--gutter, 3.25rem) minmax(0, 14rem);
     text-align: start;
   }
-  .chart > b {
-    align-self: end;
-    line-height: 1;
-  }
   .median {
-    grid-area: 2 / 1;
+    display: grid;
+    grid-row: span 2;
+    align-content: center;
   }
   .axis {
     display: flex;
     justify-content: space-between;
   }
-  .median,
+  .median > *,
   .axis > span {
     line-height: 1.1;
   }

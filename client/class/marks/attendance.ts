@@ -1,4 +1,4 @@
-import type { Gradebook, GradebookRow } from '#shared/class/marks/gradebook.ts';
+import { cellOf, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { grouped } from '#shared/class/base/collections.ts';
 import { isGuest } from '#shared/class/meetings/sittings.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
@@ -15,10 +15,13 @@ export function attendedMeeting(
 ): (row: GradebookRow) => boolean {
   const index = columnOf(book, meeting);
   const id = book.columns[index]?.id;
-  return ({ record, attended = [], adjusted, marks }) => {
+  return (row) => {
+    const { record, attended = [], adjusted, marks } = row;
     // An override gives an absent student marks, but doesn't make them present.
     const earned = id === undefined ? null : adjusted?.[id] ? adjusted[id].computed : marks[index];
-    return earned !== null || attended.includes(meeting) || here.includes(record);
+    // Somebody who opened the class's page only after all that counted is marked absent, and so didn't come.
+    const isAbsent = id !== undefined && cellOf(book, row, index, 'participation').state === 'missing';
+    return earned !== null || (!isAbsent && (attended.includes(meeting) || here.includes(record)));
   };
 }
 

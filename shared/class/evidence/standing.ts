@@ -190,9 +190,9 @@ export function needOf(standings: Standings = {}): number {
   return concepts.length + misses / (misses + 1);
 }
 
-/** Whether to propose practice: the student needs work on the concept, has shown nothing on it, or has a miss to make up for. */
-export function needsPractice(own: ConceptStanding | undefined): boolean {
-  return own === undefined || (own.standing !== 'understood' && (own.uncleared > 0 || own.right === 0));
+/** Whether a student needs work, has a miss and too little evidence, or has just broken agreement. One who has understood may slip. */
+export function hasOpenMiss(own: ConceptStanding | undefined): boolean {
+  return own !== undefined && (own.harmful ?? (own.uncleared > 0 && own.standing !== 'understood'));
 }
 
 /** The rules that a student has kept without help, and hasn't broken since. */

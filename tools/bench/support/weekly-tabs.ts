@@ -19,7 +19,7 @@ type Ask = <Name extends RequestName>(
 ) => Promise<Extract<Answer<Name>, { ok: true }>>;
 
 const TABS: Readonly<Record<string, (ask: Ask) => Promise<unknown>>> = {
-  meetings: (ask) => Promise.all([ask('trend', {}), ask('gradebook', {})]),
+  meetings: (ask) => Promise.all([ask('trend', {}), ask('gradebook', {}), ask('gameResults', {})]),
   students: openStudents,
   marks: (ask) => ask('gradebook', {}),
 };

@@ -2,6 +2,7 @@
   import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
   import {
     cellOf,
+    homeworkStatusOf,
     isFlagged,
     columnTraits,
     type Gradebook,
@@ -81,6 +82,7 @@
   <MarkCell
     cell={cellOf(book, row, index, kind)}
     {column}
+    progress={column.kind === 'homework' ? homeworkStatusOf(book, row, index) : null}
     isFlagged={isFlagged(book, row, index)}
     onclick={() => oncell(row)}
   />

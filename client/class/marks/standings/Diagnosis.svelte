@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
+  import { allClassNeeds } from '#shared/class/marks/standings/class-needs.ts';
   import type { Scope } from '#shared/class/base/activities.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { m } from '#messages';
@@ -17,7 +17,7 @@
   const uid = $props.id();
 
   const fetched = watchStandings(() => ({ model, view, scope }));
-  const needs = $derived(fetched.answer && classNeeds(protocols, fetched.answer.standings));
+  const needs = $derived(fetched.answer && allClassNeeds(protocols, fetched.answer.standings));
   const title = $derived('meeting' in scope ? m.term_meeting(scope) : m.term_homework({ number: scope.assignment }));
 </script>
 

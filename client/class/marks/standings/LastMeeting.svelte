@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
+  import { allClassNeeds } from '#shared/class/marks/standings/class-needs.ts';
   import { m } from '#messages';
   import { offeredProtocols } from '#client/protocol.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
@@ -15,7 +15,7 @@
   const protocols = offeredProtocols();
   const uid = $props.id();
   const fetched = watchStandings(() => ({ model, view, scope: { meeting }, section }));
-  const needs = $derived(classNeeds(protocols, fetched.answer?.standings ?? {}));
+  const needs = $derived(allClassNeeds(protocols, fetched.answer?.standings ?? {}));
 </script>
 
 {#if needs.length > 0}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassNeed } from '#shared/class/marks/standings/class-needs.ts';
+  import { MAX_REVISITED, type ClassNeed } from '#shared/class/marks/standings/class-needs.ts';
   import type { Concept } from '#shared/learning/questions/concepts.ts';
   import { misconceptionWords } from '#client/learning/questions/words.ts';
   import { m } from '#messages';
@@ -7,7 +7,7 @@
   import { conceptWords } from '#client/ui/words/by-id.ts';
   import { faultWords } from '../../evidence/standing-words.ts';
 
-  /** What a class should revisit: each concept, how many students it concerns, and what they seem to believe. */
+  /** What a class should revisit: each concept, how many students it concerns, and for the first few what they seem to believe. */
   interface Props {
     needs: readonly ClassNeed[];
     /** Lists the students who need work on a concept. Only for needs as they are now. */
@@ -17,10 +17,8 @@
 
   const protocols = offeredProtocols();
 
-  function countWords({ met, needWork, missedBy }: ClassNeed): string {
-    return needWork > 0
-      ? m.diagnosis_need_work({ needWork, met })
-      : m.diagnosis_missed({ missed: missedBy.length, met });
+  function countWords({ needWork, missedBy }: ClassNeed): string {
+    return needWork > 0 ? m.concepts_need_work({ count: needWork }) : m.diagnosis_missed({ count: missedBy.length });
   }
 
   function causeWords({ misconception, believers: count, rule }: ClassNeed): string {
@@ -30,7 +28,7 @@
 </script>
 
 <ol class="stack-3">
-  {#each needs as need (need.concept)}
+  {#each needs as need, i (need.concept)}
     <li>
       <p class="line-1-2">
         <b>{conceptWords(need.concept)}</b>
@@ -43,7 +41,7 @@
           <span class="count">{countWords(need)}</span>
         {/if}
       </p>
-      <p class="cause muted">{causeWords(need)}</p>
+      {#if i < MAX_REVISITED}<p class="cause muted">{causeWords(need)}</p>{/if}
     </li>
   {/each}
 </ol>

@@ -13,7 +13,7 @@
   let { history, concept, onweek }: Props = $props();
 
   /** Homework that goes on until it is mastered can have dozens. The count beside them has them all. */
-  const LATEST = 14;
+  const LATEST = 12;
 
   const weeks = $derived(history.flatMap(({ outcomes: { [concept]: own }, ...week }) => (own ? { ...week, own } : [])));
 </script>
@@ -24,6 +24,7 @@
       <button class="bare-button row-2" aria-haspopup="dialog" onclick={() => onweek(scope)}>
         <u>{m.students_week({ meeting })}</u>
         <span class="attempts" aria-hidden="true">
+          {own.length > LATEST ? '…' : ''}
           {#each own.slice(-LATEST) as isRight, i (i)}<i class={{ missed: !isRight }}>{isRight ? '✓' : '✕'}</i>{/each}
         </span>
         <span class="muted">{m.marks_right_of({ right: own.filter(Boolean).length, asked: own.length })}</span>

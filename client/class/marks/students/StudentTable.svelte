@@ -6,7 +6,7 @@
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { conceptTermWords, conceptWords } from '#client/ui/words/by-id.ts';
-  import { listed } from '#client/ui/words/text.ts';
+  import { capitalised, listed } from '#client/ui/words/text.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
   import { attachGridKeys } from '../../evidence/grids/grid-keys.ts';
   import type { GridRow, RowOrder } from '../../evidence/grids/row-order.ts';
@@ -52,11 +52,16 @@
     onpick,
   }: Props = $props();
 
+  let headings = $state(0);
+
   const namesakes = $derived(grouped(cohort, ({ name }) => [plainKey(name ?? '')]));
   const direction = $derived(sorting.isDescending ? 'descending' : 'ascending');
 
   const needsAmong = ({ record }: Row, some: readonly Concept[]): readonly Concept[] =>
     some.filter((concept) => standings[record]?.[concept]?.standing === 'needs-work');
+
+  const isUnsure = ({ record }: Row, concept: Concept): boolean =>
+    standings[record]?.[concept]?.standing === 'too-little';
 
   function sort(by: string | null, names = sorting.names): void {
     onsort({ by, names, isDescending: by === sorting.by && names === sorting.names && !sorting.isDescending });
@@ -79,9 +84,13 @@
   <td class={{ some: count > 0 }}>{count}</td>
 {/snippet}
 
-<div class="scrolls card" style:--rows={rows.length >= ONE_SCREEN ? 24 : Math.max(1, rows.length)}>
+<div
+  class="scrolls card"
+  style:--headings="{headings}px"
+  style:--rows={rows.length >= ONE_SCREEN ? 24 : Math.max(1, rows.length)}
+>
   <table role="grid" aria-label={label} {@attach attachGridKeys}>
-    <thead>
+    <thead bind:offsetHeight={headings}>
       <tr>
         <th scope="col" class="name" abbr={m.assign_person()} aria-sort={sorting.by === null ? direction : undefined}>
           {#if !hidden.outcomes}{@render sorter(m.students_by_need(), 'need')}{/if}
@@ -110,8 +119,19 @@
           <th scope="row" class="name"><StandingMark standing="needs-work" /> {countLabel}</th>
           {#each concepts as concept (concept)}{@render needWork([concept])}{/each}
           {#if others.length > 0}{@render needWork(others)}{/if}
-          {#each columns as { id, total } (id)}<td>{total}</td>{/each}
+          {#each columns as { id, total } (id)}<td class="total">{total}</td>{/each}
         </tr>
+        {#if cohort.some((row) => concepts.some((concept) => isUnsure(row, concept)))}
+          <tr class="totals">
+            <th scope="row" class="name">
+              <StandingMark standing="too-little" /> {capitalised(STANDING_WORDS['too-little']())}
+            </th>
+            {#each concepts as concept (concept)}
+              <td>{cohort.filter((row) => isUnsure(row, concept)).length}</td>
+            {/each}
+            {#if others.length + columns.length > 0}<td colspan={Math.min(1, others.length) + columns.length}></td>{/if}
+          </tr>
+        {/if}
       {/if}
     </thead>
     <tbody>
@@ -172,7 +192,7 @@
 <style>
   .scrolls {
     /* The headings take the rest of the height. */
-    --row: clamp(1.2rem, (var(--height) - 7.25rem) / var(--rows), 2.25rem);
+    --row: clamp(1.15rem, (var(--height) - var(--headings) - 2px) / var(--rows), 2.25rem);
     position: relative;
     /* Keeps the focused cell clear of the headings and the names. */
     scroll-padding: 7rem 0 0 10rem;
@@ -222,6 +242,7 @@
     min-height: var(--row);
   }
   tbody :global(td) {
+    --gutter: 2.5rem;
     white-space: nowrap;
   }
   tbody tr:hover {
@@ -289,11 +310,20 @@
     content: ' ↑';
   }
   .totals > * {
-    padding-block: 2px;
-    border-block: 1px solid var(--edge);
+    padding-block: 1px;
+    border-top: 1px solid var(--edge);
     color: var(--ink-3);
     vertical-align: middle;
     white-space: nowrap;
+  }
+  .totals .total {
+    padding-inline: var(--s-2);
+  }
+  .totals .total:empty {
+    padding: 0;
+  }
+  .totals:last-child > * {
+    border-bottom: 1px solid var(--line);
   }
   .totals .name {
     color: var(--ink-2);

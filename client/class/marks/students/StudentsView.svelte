@@ -234,6 +234,9 @@
     max-height: var(--height);
     overflow-y: auto;
   }
+  aside :global(summary .heading-4) {
+    font-size: var(--text-3);
+  }
   header {
     justify-content: space-between;
   }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ConceptStanding } from '#shared/class/evidence/standing.ts';
-  import { leadsToBreaking, type Concept } from '#shared/learning/questions/concepts.ts';
+  import { leadsToBreaking, sidesOf, type Concept } from '#shared/learning/questions/concepts.ts';
   import type { EvidenceView, StudentWorkView } from '#shared/wire/marks-view.ts';
   import { m } from '#messages';
   import AnswerText from '#client/learning/questions/AnswerText.svelte';
@@ -18,6 +18,14 @@
     work.flatMap(({ evidence }) => evidence).filter((one) => one.concept === concept && one.outcome === 'wrong'),
   );
   const isAnswer = ({ source }: EvidenceView): boolean => source.kind !== 'move' && source.answered !== null;
+  const believed = $derived(misses.filter((one) => isAnswer(one) && one.misconception === standing.misconception));
+
+  /** Such a question is about the concept's own decision, and not about an exception such as too few promises. */
+  function hasSidedKey({ source }: EvidenceView): boolean {
+    const key = source.kind === 'move' ? undefined : source.answered?.question.key;
+    return key !== undefined && Boolean(sidesOf(protocols, concept)?.ofOption(concept, key));
+  }
+
   function isTellingMove({ source }: EvidenceView): boolean {
     if (source.kind !== 'move' || source.rule === null) return false;
     const { misconception, rule } = standing;
@@ -25,7 +33,8 @@
   }
   const { source } = $derived(
     misses.findLast(isTellingMove) ??
-      misses.findLast((one) => isAnswer(one) && one.misconception === standing.misconception) ??
+      believed.findLast(hasSidedKey) ??
+      believed.at(-1) ??
       misses.findLast(isAnswer) ?? { source: undefined },
   );
 </script>
@@ -58,6 +67,9 @@
     background: var(--paper);
     font-size: var(--text-2);
     line-height: 1.3;
+  }
+  .miss :global(.papers > *) {
+    flex-basis: 10rem;
   }
   dl {
     display: grid;

@@ -1,6 +1,6 @@
 /** Handlers for the gradebook, the students' standings, and the evidence behind each mark. */
 import { attemptByToken } from '#shared/class/homework/attempts.ts';
-import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
+import { allClassNeeds, classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import {
   attemptsInWeek,
   countsIn,
@@ -113,7 +113,7 @@ export const MARKS_HANDLERS = {
       weeks.push(countsIn({ ...viewed, week }, personalData.register, {}, isCounted));
     await inSteps(weeksIn(viewed.state), deps.clock, count, recordsIn(personalData.register).length * CELL_WEIGHT);
     const standings = onlySeen(standingsIn(viewed, personalData.register), isCounted);
-    return { ok: true, weeks, needs: classNeeds(classroom.protocols, standings) };
+    return { ok: true, weeks, needs: allClassNeeds(classroom.protocols, standings) };
   }),
 
   studentWork: asInstructor(async (classroom, { record: id, scope }, { deps }) => {

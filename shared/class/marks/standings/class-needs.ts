@@ -3,7 +3,7 @@ import type { Outlined } from '#shared/engine/game/outline.ts';
 import type { RuleId } from '#shared/engine/game/verdict.ts';
 import { allConcepts, protocolOfTopic, type Concept, type Misconception } from '#shared/learning/questions/concepts.ts';
 import type { RecordId } from '../../base/people.ts';
-import { commonest, type Standings } from '../../evidence/standing.ts';
+import { commonest, hasOpenMiss, type Standings } from '../../evidence/standing.ts';
 
 export interface ClassNeed {
   readonly concept: Concept;
@@ -21,22 +21,28 @@ export interface ClassNeed {
   readonly rule: RuleId | null;
 }
 
-/** More would be too many to revisit, or to practise at once. */
-const MAX_CONCEPTS = 3;
+/** More would be too many to revisit in one meeting. */
+export const MAX_REVISITED = 3;
+
+export function classNeeds(protocols: Outlined, everyone: Readonly<Record<RecordId, Standings>>): readonly ClassNeed[] {
+  return allClassNeeds(protocols, everyone).slice(0, MAX_REVISITED);
+}
 
 /**
  * The concepts that the most students missed, worst first. A student who needs work counts twice, and a broken agreement
  * counts like half of the class. One miss says little about a student, but does about a class if a quarter of it made it.
  */
-export function classNeeds(protocols: Outlined, everyone: Readonly<Record<RecordId, Standings>>): readonly ClassNeed[] {
+export function allClassNeeds(
+  protocols: Outlined,
+  everyone: Readonly<Record<RecordId, Standings>>,
+): readonly ClassNeed[] {
   const students = Object.entries(everyone).filter(([, standings]) => Object.keys(standings).length > 0);
   const weight = ({ missedBy, needWork, isHarmful }: ClassNeed): number =>
     missedBy.length + needWork + (isHarmful ? students.length / 2 : 0);
   return conceptsInPlay(protocols, Object.values(everyone))
     .map((concept) => needOn(concept, students))
     .filter(({ needWork, missedBy, isHarmful }) => needWork > 0 || isHarmful || missedBy.length >= students.length / 4)
-    .toSorted((a, b) => weight(b) - weight(a) || a.met - b.met)
-    .slice(0, MAX_CONCEPTS);
+    .toSorted((a, b) => weight(b) - weight(a) || a.met - b.met);
 }
 
 /** The concepts of the protocols that the week had. A need from a week on Paxos is no reason to interrupt one on Raft. */
@@ -48,9 +54,7 @@ function conceptsInPlay(protocols: Outlined, everyone: readonly Standings[]): re
 
 function needOn(concept: Concept, students: readonly (readonly [RecordId, Standings])[]): ClassNeed {
   const met = students.flatMap(([record, { [concept]: own }]) => (own ? [{ record, ...own }] : []));
-  const missed = met.filter(
-    ({ standing, uncleared, harmful }) => harmful ?? (uncleared > 0 && standing !== 'understood'),
-  );
+  const missed = met.filter(hasOpenMiss);
   const needWork = missed.filter(({ standing }) => standing === 'needs-work');
   const telling = needWork.length > 0 ? needWork : missed;
   const beliefs = telling.flatMap(({ misconception }) => misconception ?? []);

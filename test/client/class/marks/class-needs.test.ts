@@ -82,9 +82,7 @@ test('one press opens the meeting with a discussion of each of the two weakest c
   const { taught, request } = show(LastMeeting, STANDINGS, preparing(STEPS), { meeting: 1, section: 'Mon' });
   const button = await screen.findByRole('button', { name: 'Discuss the top two in meeting 2' });
   expect(request).toHaveBeenCalledWith('standings', { scope: { meeting: 1 }, section: 'Mon' });
-  expect(screen.getByRole('region').textContent).toMatch(
-    /Picking the time\s+3 of 3 need work.*Promising\s+1 of 2 needs work/s,
-  );
+  expect(screen.getByRole('region').textContent).toMatch(/Picking the time\s+3 need work.*Promising\s+1 needs work/s);
   await fireEvent.click(button);
   const openers = ['choosing', 'reporting'].map((concept) => ({ kind: 'discuss', concept }));
   const ids = STEPS.map(({ id }) => ({ id }));

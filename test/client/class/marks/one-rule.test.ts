@@ -5,7 +5,7 @@ import { fetchDetailColumns } from '#client/class/marks/exports/column-details.t
 import { proposedPractice } from '#client/class/homework/practice.ts';
 import { conceptWords } from '#client/ui/words/by-id.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
-import { conceptsNeedingWork, needsPractice } from '#shared/class/evidence/standing.ts';
+import { conceptsNeedingWork, hasOpenMiss } from '#shared/class/evidence/standing.ts';
 import { masterySet } from '#shared/class/homework/task-presets.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
@@ -61,7 +61,7 @@ test.each(seedsFrom(1, 30))(
 
     for (const { concept, records: proposed } of proposedPractice(PROTOCOLS, standings)) {
       expect(proposed).toEqual(expect.arrayContaining(needWork(concept)));
-      expect(proposed.filter((one) => !needsPractice(standings[one][concept]))).toEqual([]);
+      expect(proposed.filter((one) => !hasOpenMiss(standings[one][concept]))).toEqual([]);
     }
   },
 );

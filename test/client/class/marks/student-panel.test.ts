@@ -132,13 +132,13 @@ test('the panel gives the average’s arithmetic, and attendance at the meetings
   const panel = panelOf('Ann');
   panel.getByText('A · 12');
   panel.getByText('Came to 1 of 2 · Average 64 (286.25 ÷ 4.5)');
-  expect(panel.getByRole('link').getAttribute('href')).toBe('mailto:ann@x.edu');
+  expect(panel.getByRole('link').getAttribute('href')).toMatch(/^mailto:ann@x.edu\?subject=/);
 });
 
 test('one press excuses all of a student’s missed work', async () => {
   const book = bookOf([row('Late', { marks: [null, null] })], [meeting(1), meeting(2)]);
   const { sent } = await openStudents({ book });
-  await press('Excuse these 2');
+  await press('Excuse all 2 that they missed');
   const cells = ['meeting_1', 'meeting_2'].map((column) => ({ column, seen: {}, changes: { excused: true } }));
   expect(sent('records')).toContainEqual({ command: { type: 'edit', record: 'r-Late', cells } });
 });

@@ -91,7 +91,7 @@ describe('a filter', () => {
   test.each([
     ['3 need work', 'needs-work', ['Bob Lee', 'Cy Oz', 'Di Ma']],
     ['1 missed meeting 2', 'meeting_2', ['Cy Oz']],
-    ['2 haven’t done homework 2', 'homework_2', ['Bob Lee', 'Cy Oz']],
+    ['2 haven’t finished homework 2', 'homework_2', ['Bob Lee', 'Cy Oz']],
     ['1 to review', 'review', ['Flo Yu']],
   ])('“%s” lists as many as it says, and is kept in the address', async (label, id, names) => {
     const { address } = await openStudents();
@@ -111,7 +111,7 @@ describe('a filter', () => {
   test.each([
     ['promising', '2 need work on “Promising”', ['Bob Lee', 'Di Ma']],
     ['meeting_1', '1 missed meeting 1', ['Di Ma']],
-    ['homework_1', '1 hasn’t done homework 1', ['Bob Lee']],
+    ['homework_1', '1 hasn’t finished homework 1', ['Bob Lee']],
     ['nonsense', 'All 6', ['Bob Lee', 'Cy Oz', 'Di Ma', 'Flo Yu', 'Ed Ng', 'Ann Ray']],
   ])('that another tab links to as %s is shown as “%s”', async (filter, name, names) => {
     await openStudents({ at: { filter } });
@@ -129,7 +129,7 @@ describe('a filter', () => {
       }),
     );
     await openStudents({ book: bookOf(rows, [homework(1, open), homework(2, open)]), view: { meeting: 1 } });
-    expect(filters()).toEqual(['All 3', '3 haven’t done homework 1', '1 hasn’t done homework 2']);
+    expect(filters()).toEqual(['All 3', '3 haven’t finished homework 1', '1 hasn’t finished homework 2']);
     expect(headings().at(-1)).toBe('Homework 1');
   });
 
@@ -150,7 +150,7 @@ describe('a filter', () => {
     // Svelte reads the choice with `:checked`, which happy-dom doesn't match on an option.
     vi.spyOn(menu, 'querySelector').mockReturnValue(menu.options[1]);
     await fireEvent.change(menu, { target: { value: 'Lab A' } });
-    expect(filters()).toEqual(['All 2', '1 needs work', '1 hasn’t done homework 2']);
+    expect(filters()).toEqual(['All 2', '1 needs work', '1 hasn’t finished homework 2']);
   });
 });
 

@@ -105,7 +105,7 @@ test('each protocol has only its own weeks, and the latest protocol comes first'
 });
 
 test.each([
-  ['2 of 4 need work', 'choosing'],
+  ['2 need work', 'choosing'],
   ['1 needs work: Reporting', 'reporting'],
   ['2 haven’t finished homework 1', 'homework_1'],
   ['2 of 4 done', 'homework_1'],

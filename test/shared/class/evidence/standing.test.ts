@@ -1,8 +1,9 @@
 /** Where a student stands on a concept, and what that makes of a class. */
 import { describe, expect, test } from 'vitest';
+import { proposedPractice } from '#client/class/homework/practice.ts';
 import { answerEvidence } from '#shared/class/evidence/evidence.ts';
 import { attemptsIn, attemptsOfTrails, withAttempts } from '#shared/class/evidence/first-attempts.ts';
-import { conceptsNeedingWork, needOf, needsPractice, standingsOf, withStage } from '#shared/class/evidence/standing.ts';
+import { conceptsNeedingWork, hasOpenMiss, needOf, standingsOf, withStage } from '#shared/class/evidence/standing.ts';
 import { classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import { generateQuestion, versionedSeed } from '#shared/learning/questions/question.ts';
 import { SIDES } from '#shared/protocols/paxos/questions/sides.ts';
@@ -198,10 +199,10 @@ test('a student’s misconception is the commonest behind their uncleared misses
   expect(standingsAfter([{ evidence }]).knowing.misconception).toBe('sent-is-received');
 });
 
-test('practice is for those who need work, have a miss to make up for, or have shown nothing', () => {
-  const isProposed = (codes) => needsPractice(standingsAfter([stage(codes)]).knowing);
-  expect(['', '.', 'W', 'RW', 'rWW'].map(isProposed)).toEqual([true, true, true, true, true]);
-  expect(['R', 'RR', 'RRRW'].map(isProposed)).toEqual([false, false, false]);
+test('a miss is open unless the student has understood the concept and did no harm', () => {
+  const isOpen = (codes) => hasOpenMiss(standingsAfter([stage(codes)]).knowing);
+  expect(['W', 'RW', 'rWW', 'RR!'].map(isOpen)).toEqual([true, true, true, true]);
+  expect(['', '.', 'R', 'RR', 'RRRW'].map(isOpen)).toEqual([false, false, false, false, false]);
 });
 
 const workOn = (own) => [{ evidence: Object.entries(own).flatMap(([concept, codes]) => attempts(codes, concept)) }];
@@ -273,6 +274,20 @@ test('a need from a week on another protocol isn’t one to revisit', () => {
     classNeeds(PROTOCOLS, { r1: standingsFor({ knowing: 'WW' }, own) }).map(({ concept }) => concept);
   expect(needs({ voting: 'R' })).toEqual([]);
   expect(needs({ chosen: 'R' })).toEqual(['knowing']);
+});
+
+test('practice covers every need, and goes to those who need work rather than to those with one miss', () => {
+  const everyone = {
+    ana: standingsFor({ promising: 'ww', accepting: 'ww', choosing: 'ww' }),
+    mei: standingsFor({ knowing: 'ww', choosing: 'w' }),
+  };
+  const proposed = proposedPractice(PROTOCOLS, everyone).map(({ concept, records }) => [concept, records]);
+  expect(Object.fromEntries(proposed)).toEqual({
+    promising: ['ana'],
+    accepting: ['ana'],
+    choosing: ['ana'],
+    knowing: ['mei'],
+  });
 });
 
 test('a class has at most three needs', () => {

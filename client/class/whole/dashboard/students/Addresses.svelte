@@ -5,10 +5,10 @@
   import Icon from '#client/ui/parts/Icon.svelte';
   import { listed } from '#client/ui/words/text.ts';
   import { nameWords } from '#client/class/people/student-names.ts';
-  import { mailLinkTo } from './mail-link.ts';
+  import { mailLinkTo, type MailDraft } from './mail-link.ts';
 
   /** Hands the listed students' e-mail addresses to the instructor's mail program. Without any, it copies their names. */
-  let { rows }: { rows: readonly RecordView[] } = $props();
+  let { rows, draft }: { rows: readonly RecordView[]; draft: MailDraft } = $props();
 
   const copying = new CopyToClipboard();
   let field = $state<HTMLInputElement>();
@@ -16,7 +16,7 @@
   const addresses = $derived([...new Set(rows.flatMap(({ email }) => email ?? []))]);
   const missing = $derived(rows.filter(({ email }) => email === null).map(nameWords));
   const text = $derived((addresses.length > 0 ? addresses : missing).join(', '));
-  const link = $derived(mailLinkTo(addresses));
+  const link = $derived(mailLinkTo(addresses, draft));
 </script>
 
 <div class="line-2">

@@ -4,12 +4,18 @@
   import { m } from '#messages';
   import { hidden } from '#client/class/base/hidden.svelte.ts';
   import type { Attendance } from '#client/class/marks/attendance.ts';
-  import { mailLinkTo } from './mail-link.ts';
+  import { mailLinkTo, type MailDraft } from './mail-link.ts';
 
   /** The lines under a student's name: who they are, how often they came, and their average with its arithmetic. */
-  let { book, row, meetings }: { book: Gradebook; row: GradebookRow; meetings: readonly Attendance[] } = $props();
+  interface Props {
+    book: Gradebook;
+    row: GradebookRow;
+    meetings: readonly Attendance[];
+    draft: MailDraft;
+  }
+  let { book, row, meetings, draft }: Props = $props();
 
-  const link = $derived(row.email && mailLinkTo([row.email]));
+  const link = $derived(row.email && mailLinkTo([row.email], draft));
   const identifiers = $derived([row.section, ...identifiersOf({ ...row, email: null })].filter(Boolean));
   const figures = $derived.by(() => {
     const { sum, weights } = weightedTotalOf(book, row, book.gradeBy);

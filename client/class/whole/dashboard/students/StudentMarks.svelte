@@ -28,14 +28,11 @@
       return isMissed ? { column: column.id, seen: adjustment } : [];
     });
   });
-  let kept = $state<readonly string[]>([]);
   let refusal = $state.raw<Failure | null>(null);
   let excused = $state(0);
-  const chosen = $derived(missed.filter(({ column }) => !kept.includes(column)));
 
   async function excuse(): Promise<void> {
-    if (chosen.length === 0) return;
-    const cells = chosen.map((one) => ({ ...one, changes: { excused: true } as const }));
+    const cells = missed.map((one) => ({ ...one, changes: { excused: true } as const }));
     const reply = await withRetry(() =>
       model.request('records', { command: { type: 'edit', record: row.record, cells } }),
     );
@@ -54,7 +51,6 @@
     </thead>
     <tbody>
       {#each book.columns as column, i (column.id)}
-        {const { id } = $derived(column)}
         {const detail = $derived(
           [columnDetail(column), columnTraits(column).isLeftOut && m.book_left_out()].filter(Boolean),
         )}
@@ -70,24 +66,7 @@
             <p class="small muted">{detail.join(' · ')}</p>
           </th>
           {#each MARK_KINDS as kind (kind)}
-            {const words = $derived(cellWords(cellOf(book, row, i, kind), column))}
-            <td class={{ bold: kind === book.gradeBy }}>
-              {#if kind === book.gradeBy && missed.some((one) => one.column === id)}
-                <label class="option">
-                  <input
-                    class="tick-box"
-                    type="checkbox"
-                    aria-label={m.assign_about({ what: columnWords(column), title: words })}
-                    bind:checked={
-                      () => !kept.includes(id),
-                      (on: boolean) => (kept = on ? kept.filter((one) => one !== id) : [...kept, id])
-                    }
-                  />{words}
-                </label>
-              {:else}
-                {words}
-              {/if}
-            </td>
+            <td class={{ bold: kind === book.gradeBy }}>{cellWords(cellOf(book, row, i, kind), column)}</td>
           {/each}
         </tr>
       {/each}
@@ -96,8 +75,8 @@
 {/if}
 {#if missed.length > 0}
   <p>
-    <button class="button" aria-disabled={chosen.length === 0} onclick={() => void excuse()}>
-      {m.book_excuse_these({ count: chosen.length })}
+    <button class="button" onclick={() => void excuse()}>
+      {m.book_excuse_these({ count: missed.length })}
     </button>
   </p>
 {/if}

@@ -20,6 +20,7 @@
   import { attendanceIn } from '#client/class/marks/attendance.ts';
   import { watchStandings } from '#client/class/marks/standings/standings.svelte.ts';
   import { watchGradebook } from '#client/class/marks/watch-gradebook.svelte.ts';
+  import { homeworkDraft, needsDraft, plainDraft } from './mail-drafts.ts';
   import Addresses from './Addresses.svelte';
   import type { StudentColumn } from '#client/class/marks/students/student-columns.ts';
   import { currentHomework, needsReview, reviewFilter, weeklyFilters } from './student-filters.ts';
@@ -41,7 +42,7 @@
   const MAX_DOTS = 4;
   const STATUS_WORDS = {
     done: m.students_done,
-    begun: m.book_begun,
+    begun: () => (homework?.kind === 'homework' && homework.open ? m.book_begun() : m.students_unfinished()),
     'not-begun': m.book_not_begun,
     excused: m.book_excused,
   };
@@ -94,6 +95,9 @@
   );
   const statusOf = (row: GradebookRow) =>
     book && homework ? homeworkStatusOf(book, row, book.columns.indexOf(homework)) : null;
+  const draft = $derived(
+    homework?.kind === 'homework' && homework.id === filter?.id ? homeworkDraft(view, homework) : plainDraft(view),
+  );
   const average = (row: GradebookRow): number | null => book && averageOf(book, row, book.gradeBy);
   const isBehind = (row: GradebookRow): boolean => book !== null && !row.dropped && isFallingBehind(book, row);
   const cameTo = (row: GradebookRow): { count: number; all: number } => ({
@@ -207,7 +211,7 @@
     {const shown = $derived({ ...book, rows: everyone })}
     {#if filter !== undefined && filter.id !== 'review' && rows.length > 0 && !hidden.names}
       {#key rows.map(({ record }) => record).join()}
-        <div class="tools"><Addresses {rows} /></div>
+        <div class="tools"><Addresses {rows} {draft} /></div>
       {/key}
     {:else if book.columns.length === 0 && !isMeetingRunning(view)}
       <p class="muted">
@@ -230,7 +234,14 @@
       staysOpen={!isGone}
       onpick={pick}
     >
-      {#snippet above(row: GradebookRow)}<StudentFacts book={shown} {row} meetings={attendanceOf(row)} />{/snippet}
+      {#snippet above(row: GradebookRow)}
+        <StudentFacts
+          book={shown}
+          {row}
+          meetings={attendanceOf(row)}
+          draft={needsDraft(view, protocols, hidden.outcomes ? {} : standings[row.record])}
+        />
+      {/snippet}
       {#snippet below(row: GradebookRow)}
         {const record = $derived(address.student ?? row.record)}
         {#key record}

@@ -44,16 +44,15 @@ export const reviewFilter = (): StudentFilter => ({
 const homeworkIn = ({ columns }: Gradebook): readonly HomeworkColumn[] =>
   columns.filter((column) => column.kind === 'homework');
 
-/** The latest homework that is open, or else the last. What more students were given comes first, so practice for a few doesn't lead. */
+/** The latest homework that is open, or else the last. Practice that doesn't count is left out, unless there is nothing else. */
 export function currentHomework(book: Gradebook): readonly HomeworkColumn[] {
-  const all = homeworkIn(book);
-  const open = all.filter((column) => column.open);
+  const counted = homeworkIn(book).filter(({ leftOut }) => !leftOut);
+  const latest = (counted.length > 0 ? counted : homeworkIn(book)).toReversed();
+  const open = latest.filter((column) => column.open);
   const others = ({ id }: HomeworkColumn): number =>
     book.rows.filter(({ unassigned }) => unassigned?.includes(id)).length;
-  const isForMost = (column: HomeworkColumn): boolean => others(column) < book.rows.length / 2;
-  const latest = (open.length > 0 ? open : all).toReversed();
-  const ranked = [...latest.filter(isForMost), ...latest.filter((column) => !isForMost(column))];
-  return ranked.slice(0, open.length > 0 ? MAX_HOMEWORK : 1);
+  const isForFew = (column: HomeworkColumn): number => Number(others(column) >= book.rows.length / 2);
+  return open.length > 0 ? open.sort((a, b) => isForFew(a) - isForFew(b)).slice(0, MAX_HOMEWORK) : latest.slice(0, 1);
 }
 
 /** This week's filters, and the `chosen` one, which another tab may have linked to. Students who were dropped pass none of them. */

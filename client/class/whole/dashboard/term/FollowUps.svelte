@@ -37,7 +37,10 @@
   const followUps = $derived.by((): readonly FollowUp[] => {
     const recent = last ? homeworkAfter(view, last.meeting) : [];
     const current = view.assignments.filter((one) => isOpenForAnySection(one, Date.now()) || recent.includes(one));
-    const homework = current.flatMap(unfinishedIn).slice(-MAX_HOMEWORK);
+    // Practice usually doesn't count, and is no cause for a reminder while there is other homework.
+    const leftOut = book.columns.filter((column) => column.leftOut).map(({ id }) => id);
+    const counted = current.filter(({ assignment }) => !leftOut.includes(homeworkColumnId(assignment)));
+    const homework = (counted.length > 0 ? counted : current).flatMap(unfinishedIn).slice(-MAX_HOMEWORK);
     if (last === undefined || last.count === 0) return homework;
     return [...homework, { count: last.count, words: m.follow_absent(last), filter: meetingColumnId(last.meeting) }];
   });

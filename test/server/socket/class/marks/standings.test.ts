@@ -159,9 +159,9 @@ test.each(['promising', 'accepting'])(
   },
 );
 
-test('practice is proposed for the student who needs work and the absent one', async () => {
+test('practice is proposed only for the student who needs work', async () => {
   const { term } = await afterTicket();
-  const records = [await term.recordOf('Ann'), await term.recordOf('Cy')];
+  const records = [await term.recordOf('Ann')];
   expect(proposedPractice(PROTOCOLS, await standingsIn(term, { meeting: 1 }))).toEqual([
     { concept: 'promising', records },
   ]);
