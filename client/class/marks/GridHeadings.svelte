@@ -91,6 +91,7 @@
   }
   div {
     display: flex;
+    margin-inline-end: calc(-1 * var(--s-2));
     align-items: center;
   }
   .names {
@@ -120,7 +121,7 @@
   .sorter:only-child,
   .names > :first-child {
     color: var(--ink);
-    font: 600 var(--title, var(--text-3)) / 1.2 var(--font-display);
+    font: 600 var(--text-2) / 1.2 var(--font-display);
   }
   .opener {
     text-decoration: underline var(--line) 1px;
@@ -155,7 +156,6 @@
   @media (max-width: 36rem) {
     th,
     td {
-      --title: var(--text-2);
       padding-inline: var(--s-2) var(--s-1);
     }
   }

@@ -88,6 +88,7 @@
     flex-wrap: wrap;
     grid-column: 1 / -1;
     gap: 0 var(--s-2);
+    margin-inline-end: calc(-1 * var(--s-2));
     padding-top: 1px;
   }
   .counted > * {
