@@ -198,8 +198,8 @@
   }
   @media (max-width: 36rem) {
     .scrolls {
-      --names: 6.5rem;
-      --column: 7.5rem;
+      --names: 7rem;
+      --column: 7.25rem;
       --gutter: 3.1rem;
       scroll-snap-type: x proximity;
     }

@@ -210,6 +210,13 @@ export function isFallingBehind(book: Gradebook, row: GradebookRow): boolean {
   return (averageOf(book, row, gradeBy) ?? 100) < LOW_MARK || (grades[0]?.grade === 0 && grades[1]?.grade === 0);
 }
 
+/** The columns in which the student has 0 for not coming, or for doing too little to be marked. */
+export function missedColumns(book: Gradebook, row: GradebookRow): readonly GradebookColumn[] {
+  return book.columns.filter(
+    (column, i) => isCounted(column) && ['missing', 'incomplete'].includes(cellOf(book, row, i, book.gradeBy).state),
+  );
+}
+
 export function countedColumns(book: Gradebook, kind: MarkKind): readonly number[] {
   return book.columns.flatMap((column, i) => {
     const isBlank = (row: GradebookRow): boolean => cellOf(book, row, i, kind).grade === null;

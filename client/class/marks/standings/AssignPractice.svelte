@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Practice } from '#shared/class/homework/homework.ts';
+  import { isOpenForAnySection } from '#shared/class/homework/deadlines.ts';
   import type { Scope } from '#shared/class/base/activities.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { m } from '#messages';
@@ -22,6 +23,17 @@
   let proposed = $state.raw<Practice>([]);
   let said = $state.raw<(() => string) | null>(null);
   let isBusy = $state(false);
+
+  /** Practice that is still open, so that the same isn't assigned twice. */
+  const given = $derived(
+    view.assignments.findLast(
+      (one) =>
+        isOpenForAnySection(one, Date.now()) && one.records?.some((record) => record === (student?.record ?? record)),
+    ),
+  );
+  const givenWords = $derived(
+    given ? m.diagnosis_given({ number: given.assignment, count: given.records?.length ?? 0 }) : '',
+  );
 
   const standings = (of: { scope?: Scope; forPractice: boolean }) => withRetry(() => model.request('standings', of));
 
@@ -66,7 +78,7 @@
     >
       {m.diagnosis_assign()}
     </button>
-    <span class="no-gap" role="status">{said?.() ?? ''}</span>
+    <span class="no-gap small" role="status">{said?.() ?? givenWords}</span>
   </p>
 {/if}
 {#if proposed.length > 0}

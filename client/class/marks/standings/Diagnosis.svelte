@@ -2,6 +2,7 @@
   import { allClassNeeds } from '#shared/class/marks/standings/class-needs.ts';
   import type { Scope } from '#shared/class/base/activities.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
+  import type { Concept } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';
   import { hidden } from '../../base/hidden.svelte.ts';
   import HiddenResults from '../HiddenResults.svelte';
@@ -11,7 +12,12 @@
   import NeedList from './NeedList.svelte';
   import { watchStandings } from './standings.svelte.ts';
 
-  let { model, view, scope }: DashboardProps & { scope: Scope } = $props();
+  interface Props extends DashboardProps {
+    scope: Scope;
+    /** Lists the students who need work on a concept. Only for the latest week. */
+    onstudents?: ((concept: Concept) => void) | undefined;
+  }
+  let { model, view, scope, onstudents }: Props = $props();
 
   const protocols = offeredProtocols();
   const uid = $props.id();
@@ -31,7 +37,7 @@
   {:else if needs.length === 0}
     <p class="muted">{m.quiz_revisit_nothing()}</p>
   {:else}
-    <NeedList {needs} />
+    <NeedList {needs} {onstudents} />
     {#if view.sittings !== undefined}<p class="small muted">{m.diagnosis_sections()}</p>{/if}
     <AssignPractice {model} {view} {scope} />
   {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MAX_REVISITED, type ClassNeed } from '#shared/class/marks/standings/class-needs.ts';
+  import type { ClassNeed } from '#shared/class/marks/standings/class-needs.ts';
   import type { Concept } from '#shared/learning/questions/concepts.ts';
   import { misconceptionWords } from '#client/learning/questions/words.ts';
   import { m } from '#messages';
@@ -11,9 +11,12 @@
   interface Props {
     needs: readonly ClassNeed[];
     /** Lists the students who need work on a concept. Only for needs as they are now. */
-    onstudents?: (concept: Concept) => void;
+    onstudents?: ((concept: Concept) => void) | undefined;
   }
   let { needs, onstudents }: Props = $props();
+
+  /** In a large class somebody needs work on every concept, and the list must stay short. */
+  const MAX_CAUSES = 5;
 
   const protocols = offeredProtocols();
 
@@ -41,7 +44,7 @@
           <span class="count">{countWords(need)}</span>
         {/if}
       </p>
-      {#if i < MAX_REVISITED}<p class="cause muted">{causeWords(need)}</p>{/if}
+      {#if i < MAX_CAUSES}<p class="cause muted">{causeWords(need)}</p>{/if}
     </li>
   {/each}
 </ol>

@@ -336,6 +336,9 @@
     min-width: 2.4rem;
     border-inline-start: 1px solid var(--edge);
   }
+  tbody :global(.mark) {
+    padding-inline: var(--s-2);
+  }
   .slipping :global(.icon) {
     width: 1.1em;
     height: 1.1em;

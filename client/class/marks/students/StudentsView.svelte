@@ -44,7 +44,8 @@
     /** The mistakes in games that are still on, and so don't count yet. */
     running?: ReadonlyMap<RecordId, readonly RunningMistake[]>;
     columns?: readonly StudentColumn<Row>[];
-    isBehind?: (row: Row) => boolean;
+    /** How far a student is behind in their marks, from 0. */
+    lagOf?: (row: Row) => number;
     /** A phone's line about the `columns`. */
     remarkOn?: (row: Row) => string;
     /** Null leaves the panel closed, unless it `staysOpen` on a laptop, where it then has the first student. */
@@ -67,7 +68,7 @@
     concepts = [],
     running,
     columns = [],
-    isBehind = () => false,
+    lagOf = () => 0,
     remarkOn = () => '',
     picked,
     staysOpen = false,
@@ -106,7 +107,7 @@
       by === null
         ? undefined
         : by === 'need'
-          ? needColumn(standings, shown, isBehind)
+          ? needColumn(standings, shown, lagOf)
           : (columns.find(({ id }) => id === by) ?? conceptColumn<Row>(by, standings));
     return sortGridRows(rows, { ...sorting, column });
   });

@@ -16,20 +16,22 @@ export interface StudentColumn<Row> extends Pick<GridColumn<Row>, 'id' | 'name' 
   readonly total?: string;
 }
 
-/** Sorts first the students who most need work on the `shown` concepts, then on any others, and then those who are behind in their marks. */
+/** Sorts first the students who most need work on the `shown` concepts, then on any others, and then those who lag most in their marks. */
 export function needColumn<Row extends GridRow>(
   standings: StandingsByRecord,
   shown: readonly Concept[],
-  isBehind: (row: Row) => boolean,
+  lagOf: (row: Row) => number,
 ): Pick<GridColumn<Row>, 'id' | 'name' | 'value'> {
   function value(row: Row): number {
     const own = standings[row.record] ?? {};
-    const elsewhere = needOf(own) || Number(isBehind(row)) / 2;
+    const elsewhere = needOf(own) || belowOne(lagOf(row));
     const here = needOf(Object.fromEntries(shown.map((concept) => [concept, own[concept]])));
-    return -(here || elsewhere / (elsewhere + 1));
+    return -(here || belowOne(elsewhere));
   }
   return { id: 'need', name: '', value };
 }
+
+const belowOne = (size: number): number => size / (size + 1);
 
 const WORST_FIRST: readonly Standing[] = ['needs-work', 'too-little', 'understood'];
 

@@ -22,7 +22,7 @@ export interface ClassNeed {
 }
 
 /** More would be too many to revisit in one meeting. */
-export const MAX_REVISITED = 3;
+const MAX_REVISITED = 3;
 
 export function classNeeds(protocols: Outlined, everyone: Readonly<Record<RecordId, Standings>>): readonly ClassNeed[] {
   return allClassNeeds(protocols, everyone).slice(0, MAX_REVISITED);

@@ -59,6 +59,34 @@ test('each need has its sentence, and the greatest has its weeks and a picture o
   expect(panel.queryByText('Answered:')).toBeNull();
 });
 
+test('a move is the picture of a belief only if it follows from that belief', async () => {
+  const pictureFor = async (misconception) => {
+    cleanup();
+    await openStudents({
+      answers: { studentWork },
+      standings: { 'r-7002': { choosing: weak(3, { rule: 'O3', misconception }) } },
+    });
+    await screen.findAllByRole('button', { name: /^Week/ });
+    return screen.queryByText(/wrote “accept #4/) !== null;
+  };
+  expect([await pictureFor('own-value'), await pictureFor('last-delivered')]).toEqual([true, false]);
+});
+
+test('a message to a student begins with what they believe and what they missed', async () => {
+  const standings = { 'r-7004': { promising: weak(2, { misconception: 'promise-is-final' }) } };
+  await openStudents({ standings });
+  const body = () => new URL(panelOf('Di Ma').getByRole('link').getAttribute('href')).searchParams.get('body');
+  await waitFor(() => expect(body()).toMatch(/“Promising”.*one promise rules out.*\r\nYou missed Meeting 1\./));
+});
+
+test('Assign practice says when the student already has some that is open', async () => {
+  const practice = { assignment: 3, open: true, until: null, records: ['r-7002'], task: { kind: 'questions' } };
+  await openStudents({ view: { assignments: [practice] } });
+  panelOf('Bob Lee').getByText('Homework 3 is already open for 1 student.');
+  await press(/^Cy Oz, Picking/);
+  expect(screen.queryByText(/already open/)).toBeNull();
+});
+
 test('a cell opens its own concept, with a wrong answer beside the right one if there is no move', async () => {
   const { address } = await openStudents({ answers: { studentWork } });
   await press(/^Bob Lee, Promising/);
@@ -135,10 +163,11 @@ test('the panel gives the average’s arithmetic, and attendance at the meetings
   expect(panel.getByRole('link').getAttribute('href')).toMatch(/^mailto:ann@x.edu\?subject=/);
 });
 
-test('one press excuses all of a student’s missed work', async () => {
+test('a student’s missed work can be excused all at once', async () => {
   const book = bookOf([row('Late', { marks: [null, null] })], [meeting(1), meeting(2)]);
   const { sent } = await openStudents({ book });
-  await press('Excuse all 2 that they missed');
+  await press('Excuse missed work');
+  await press('Yes, leave these 2 out of the average');
   const cells = ['meeting_1', 'meeting_2'].map((column) => ({ column, seen: {}, changes: { excused: true } }));
   expect(sent('records')).toContainEqual({ command: { type: 'edit', record: 'r-Late', cells } });
 });

@@ -63,6 +63,25 @@ describe('the order', () => {
   });
 });
 
+test('of students who need no work, one who has missed work twice comes first', async () => {
+  const marks = (missed) => Array.from({ length: 6 }, (_, i) => (i < missed ? null : pair(100)));
+  const rows = [row('Ann', { marks: marks(0) }), row('Bo', { marks: marks(1) }), row('Cy', { marks: marks(2) })];
+  await openStudents({
+    book: bookOf(
+      rows,
+      [1, 2, 3, 4, 5, 6].map((number) => homework(number)),
+    ),
+    standings: {},
+  });
+  expect(listedNames()).toEqual(['Cy', 'Ann', 'Bo']);
+});
+
+test('a student who is marked absent didn’t come, even if she opened the class’s page afterwards', async () => {
+  const late = row('Ann', { marks: [null, pair(90)], attended: [1] });
+  await openStudents({ book: bookOf([late], [meeting(1), meeting(2)]), standings: {} });
+  panelOf('Ann').getByText(/^Came to 1 of 2/);
+});
+
 test('a row has the student’s standings, attendance, open homework and average', async () => {
   await openStudents();
   expect(headings()).toEqual(['Promising', 'Picking the time', 'Came', 'Homework 2', 'Average']);
@@ -169,11 +188,20 @@ describe('the addresses of a filter', () => {
 
   test('are blind copies in the mail link, can be copied, and name whoever has none', async () => {
     await openStudents({ at: { filter: 'needs-work' } });
-    expect(screen.getByRole('link', { name: 'Write to these 2' }).getAttribute('href')).toBe(
-      'mailto:?bcc=bob.lee@example.edu,di.ma@example.edu',
+    expect(screen.getByRole('link', { name: 'Write to these 2' }).getAttribute('href')).toMatch(
+      /^mailto:\?bcc=bob\.lee@example\.edu,di\.ma@example\.edu&subject=/,
     );
     expect(await copied('Copy addresses')).toBe('bob.lee@example.edu, di.ma@example.edu');
     screen.getByText('The roster has no address for Cy Oz.');
+  });
+
+  test.each([
+    ['homework_2', /is due on .*\r\n.*\/assignment\/2$/],
+    ['homework_1', /has now closed\.$/],
+  ])('start a reminder about %s, with its link only while it is open', async (filter, body) => {
+    await openStudents({ at: { filter } });
+    const link = new URL(screen.getByRole('link', { name: /^Write to th/ }).getAttribute('href'));
+    expect(link.searchParams.get('body')).toMatch(body);
   });
 
   test('can only be copied if they are too many for a link', async () => {

@@ -84,14 +84,14 @@ test('the concepts that were asked about come with the most need first, and a we
 
 test('neither more evidence nor a new concept counts as a change', () => {
   const [trend] = protocolTrends(ALL_PROTOCOLS, WEEKS);
-  expect(changeIn(trend, null)).toEqual({ since: 1, fewer: 1, more: 0 });
+  expect(changeIn(trend, null)).toEqual({ since: 1, fewer: [expect.any(String)], more: [] });
 });
 
 test('while a meeting is on, the change is measured over the week before it too', () => {
   const [trend] = protocolTrends(ALL_PROTOCOLS, [...WEEKS, { ...WEEKS[1], meeting: 3 }]);
   expect([changeIn(trend, 3), changeIn(trend, null)]).toMatchObject([
-    { since: 1, fewer: 1 },
-    { since: 2, fewer: 0 },
+    { since: 1, fewer: { length: 1 } },
+    { since: 2, fewer: [] },
   ]);
 });
 

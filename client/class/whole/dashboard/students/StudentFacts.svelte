@@ -30,16 +30,18 @@
 </script>
 
 <div class="small muted breaks">
-  <p>
-    <bdi>{identifiers.join(' · ')}</bdi>
-    {#if link}{identifiers.length > 0 ? '·' : ''} <a href={link}>{row.email}</a>{/if}
-  </p>
+  <p><bdi>{identifiers.join(' · ')}</bdi></p>
   {#if !hidden.outcomes}<p>{figures.join(' · ')}</p>{/if}
+  {#if link}
+    <p><a class="text-button bold" href={link}>{m.students_write_to({ address: row.email ?? '' })}</a></p>
+  {/if}
 </div>
 
 <style>
   a {
-    color: inherit;
+    display: inline-flex;
+    align-items: center;
+    color: var(--ink);
   }
   div {
     margin-top: calc(-1 * var(--s-2));

@@ -1,10 +1,17 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import { MARK_KINDS } from '#shared/class/base/columns.ts';
-  import { cellOf, columnTraits, isCounted, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
+  import {
+    cellOf,
+    columnTraits,
+    missedColumns,
+    type Gradebook,
+    type GradebookRow,
+  } from '#shared/class/marks/gradebook.ts';
   import { m } from '#messages';
   import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
   import { cellWords, columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
   import { markKindWords } from '#client/ui/words/marks.ts';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
@@ -20,14 +27,12 @@
 
   let pressed = $state.raw<CellSnapshot | null>(null);
 
-  const missed = $derived.by(() => {
-    if (!model.may('marker')) return [];
-    return book.columns.flatMap((column, i) => {
-      const { state, adjustment } = cellOf(book, row, i, book.gradeBy);
-      const isMissed = isCounted(column) && (state === 'missing' || state === 'incomplete');
-      return isMissed ? { column: column.id, seen: adjustment } : [];
-    });
-  });
+  const missed = $derived(
+    (model.may('marker') ? missedColumns(book, row) : []).map((column) => ({
+      column: column.id,
+      seen: row.adjusted?.[column.id]?.adjustment ?? {},
+    })),
+  );
   let refusal = $state.raw<Failure | null>(null);
   let excused = $state(0);
 
@@ -75,9 +80,9 @@
 {/if}
 {#if missed.length > 0}
   <p>
-    <button class="button" onclick={() => void excuse()}>
-      {m.book_excuse_these({ count: missed.length })}
-    </button>
+    <SureButton sure={m.book_excuse_sure({ count: missed.length })} onsure={() => void excuse()}>
+      {m.book_excuse_these()}
+    </SureButton>
   </p>
 {/if}
 <p class="no-gap bold" role="status">{excused > 0 ? m.book_excused_these({ count: excused }) : ''}</p>

@@ -1,6 +1,12 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { averageOf, homeworkStatusOf, isFallingBehind, type GradebookRow } from '#shared/class/marks/gradebook.ts';
+  import {
+    averageOf,
+    homeworkStatusOf,
+    isFallingBehind,
+    missedColumns,
+    type GradebookRow,
+  } from '#shared/class/marks/gradebook.ts';
   import { allConcepts } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';
   import { formatCode } from '#client/platform/net/credentials.ts';
@@ -20,7 +26,7 @@
   import { attendanceIn } from '#client/class/marks/attendance.ts';
   import { watchStandings } from '#client/class/marks/standings/standings.svelte.ts';
   import { watchGradebook } from '#client/class/marks/watch-gradebook.svelte.ts';
-  import { homeworkDraft, needsDraft, plainDraft } from './mail-drafts.ts';
+  import { homeworkDraft, conceptDraft, studentDraft, plainDraft } from './mail-drafts.ts';
   import Addresses from './Addresses.svelte';
   import type { StudentColumn } from '#client/class/marks/students/student-columns.ts';
   import { currentHomework, needsReview, reviewFilter, weeklyFilters } from './student-filters.ts';
@@ -42,8 +48,8 @@
   const MAX_DOTS = 4;
   const STATUS_WORDS = {
     done: m.students_done,
-    begun: () => (homework?.kind === 'homework' && homework.open ? m.book_begun() : m.students_unfinished()),
-    'not-begun': m.book_not_begun,
+    begun: () => (isOpen ? m.book_begun() : m.students_unfinished()),
+    'not-begun': () => (isOpen ? m.book_not_begun() : m.book_missing()),
     excused: m.book_excused,
   };
 
@@ -93,13 +99,20 @@
     book?.columns.find(({ kind, id }) => kind === 'homework' && id === address.filter) ??
       (book && currentHomework(book)[0]),
   );
+  const isOpen = $derived(homework?.kind === 'homework' && homework.open === true);
   const statusOf = (row: GradebookRow) =>
     book && homework ? homeworkStatusOf(book, row, book.columns.indexOf(homework)) : null;
-  const draft = $derived(
-    homework?.kind === 'homework' && homework.id === filter?.id ? homeworkDraft(view, homework) : plainDraft(view),
-  );
+  const chosenConcepts = $derived(allConcepts(protocols).filter((concept) => concept === address.filter));
+  const draft = $derived.by(() => {
+    if (homework?.kind === 'homework' && homework.id === filter?.id) return homeworkDraft(view, homework);
+    const [concept] = chosenConcepts;
+    return concept === undefined ? plainDraft(view) : conceptDraft(view, concept);
+  });
   const average = (row: GradebookRow): number | null => book && averageOf(book, row, book.gradeBy);
+  const missedBy = (row: GradebookRow) => (book === null || row.dropped ? [] : missedColumns(book, row));
   const isBehind = (row: GradebookRow): boolean => book !== null && !row.dropped && isFallingBehind(book, row);
+  /** One missed piece of work is common, and so no cause for concern. */
+  const lagOf = (row: GradebookRow): number => Math.max(0, missedBy(row).length - 1) + Number(isBehind(row));
   const cameTo = (row: GradebookRow): { count: number; all: number } => ({
     count: attendanceOf(row).filter(({ came }) => came).length,
     all: attendanceOf(row).length,
@@ -137,6 +150,11 @@
       .join(' · ');
   }
 
+  function choose(id: string | null): void {
+    search = '';
+    address.showStudents({ filter: id });
+  }
+
   function pick(student: string | null): void {
     hasDeleted = false;
     address.showStudents({ filter: address.filter, student });
@@ -165,15 +183,11 @@
 {/snippet}
 
 {#snippet averageCell(row: GradebookRow)}
-  <td class={['bold', { wanting: isBehind(row) }]}>{average(row) ?? '–'}</td>
+  <td class={['bold', { wanting: lagOf(row) > 0 }]}>{average(row) ?? '–'}</td>
 {/snippet}
 
 {#snippet choice(id: string | null, label: string)}
-  <button
-    class="chip filter"
-    aria-pressed={id === (filter?.id ?? null)}
-    onclick={() => address.showStudents({ filter: id })}
-  >
+  <button class="chip filter" aria-pressed={id === (filter?.id ?? null)} onclick={() => choose(id)}>
     {label}
   </button>
 {/snippet}
@@ -226,9 +240,9 @@
       {rows}
       {cohort}
       {standings}
-      concepts={allConcepts(protocols).filter((concept) => concept === address.filter)}
+      concepts={chosenConcepts}
       {columns}
-      {isBehind}
+      {lagOf}
       {remarkOn}
       picked={picked ?? null}
       staysOpen={!isGone}
@@ -239,7 +253,11 @@
           book={shown}
           {row}
           meetings={attendanceOf(row)}
-          draft={needsDraft(view, protocols, hidden.outcomes ? {} : standings[row.record])}
+          draft={
+            hidden.outcomes
+              ? plainDraft(view)
+              : studentDraft(view, protocols, standings[row.record] ?? {}, missedBy(row))
+          }
         />
       {/snippet}
       {#snippet below(row: GradebookRow)}

@@ -3,6 +3,7 @@
   import type { Concept } from '#shared/learning/questions/concepts.ts';
   import { m } from '#messages';
   import Fault from '#client/ui/parts/Fault.svelte';
+  import { listed } from '#client/ui/words/text.ts';
   import { conceptWords } from '#client/ui/words/by-id.ts';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
   import { classProtocols } from '#client/class/base/class-protocols.ts';
@@ -45,8 +46,14 @@
   function changeWords(trend: ProtocolTrend<unknown>): string {
     const change = changeIn(trend, live);
     if (change === null) return '';
-    if (change.fewer === 0) return (change.more === 0 ? m.trend_same : m.trend_worse)(change);
-    return (change.more === 0 ? m.trend_better : m.trend_mixed)(change);
+    const { since, fewer, more } = change;
+    const named = { since, fewer: conceptsWords(fewer), more: conceptsWords(more) };
+    if (fewer.length === 0) return (more.length === 0 ? m.trend_same : m.trend_worse)(named);
+    return (more.length === 0 ? m.trend_better : m.trend_mixed)(named);
+  }
+
+  function conceptsWords(concepts: readonly string[]): string {
+    return concepts.length > 2 ? m.trend_concepts({ count: concepts.length }) : listed(concepts.map(conceptWords));
   }
 
   function needWords({ concepts: [worst] }: ProtocolTrend<unknown>): string {

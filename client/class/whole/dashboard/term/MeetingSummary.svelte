@@ -7,8 +7,9 @@
   import HomeworkOffer from '#client/class/homework/HomeworkOffer.svelte';
   import { isTodaysSitting } from '#client/class/base/dates.ts';
   import { meetingDue } from '#client/class/people/sections/sections.ts';
-  import { meetingSections, sittingsSoFar } from '#client/class/meetings/term.ts';
+  import { latestMeeting, meetingSections, sittingsSoFar } from '#client/class/meetings/term.ts';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
+  import { DashboardAddress } from '#client/class/base/dashboard-address.ts';
   import Diagnosis from '#client/class/marks/standings/Diagnosis.svelte';
   import ReleaseKeys from '#client/class/meetings/steps/ticket/ReleaseKeys.svelte';
   import { watchGradebook } from '#client/class/marks/watch-gradebook.svelte.ts';
@@ -39,6 +40,8 @@
       .map((one) => ({ meeting: meetingDue(sittings, one), section: one }))
       .toSorted((a, b) => a.meeting - b.meeting),
   );
+
+  const showStudents = (filter: string): void => new DashboardAddress(view.code).showStudents({ filter });
 
   const tabPath = (tab: string): string => `/desk/${view.code}?tab=${tab}`;
 
@@ -106,7 +109,14 @@
   </ul>
   {#key meeting}<HomeworkOffer {model} {view} {meeting} leads={hasJustEnded} />{/key}
   <ReleaseKeys {model} {view} {meeting} />
-  {#if !isOnlyPlay(view.agenda.previous ?? [])}<Diagnosis {model} {view} scope={{ meeting }} />{/if}
+  {#if !isOnlyPlay(view.agenda.previous ?? [])}
+    <Diagnosis
+      {model}
+      {view}
+      scope={{ meeting }}
+      onstudents={meeting === latestMeeting(view) ? showStudents : undefined}
+    />
+  {/if}
   {@render access()}
 </div>
 

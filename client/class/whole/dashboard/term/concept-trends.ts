@@ -61,8 +61,8 @@ function conceptWeek({ meeting, students, concepts }: WeekCounts, concept: Conce
 export interface Change {
   readonly since: number;
   /** The concepts on which fewer students need work than at the end of that week, and those on which more do. */
-  readonly fewer: number;
-  readonly more: number;
+  readonly fewer: readonly Concept[];
+  readonly more: readonly Concept[];
 }
 
 /**
@@ -73,9 +73,10 @@ export function changeIn({ past, latest, concepts }: ProtocolTrend<unknown>, liv
   const at = latest === live ? Math.max(0, past.length - 2) : past.length - 1;
   const since = past[at];
   if (since === undefined) return null;
-  const differences = concepts
-    .filter((one) => one.past.slice(0, at + 1).some(({ wasAsked }) => wasAsked))
-    .map((one) => one.now.needWork - (one.past[at]?.needWork ?? 0));
-  const countOf = (sign: number): number => differences.filter((one) => Math.sign(one) === sign).length;
-  return { since, fewer: countOf(-1), more: countOf(1) };
+  const compared = concepts.filter((one) => one.past.slice(0, at + 1).some(({ wasAsked }) => wasAsked));
+  const changed = (sign: number): readonly Concept[] =>
+    compared.flatMap((one) =>
+      Math.sign(one.now.needWork - (one.past[at]?.needWork ?? 0)) === sign ? one.concept : [],
+    );
+  return { since, fewer: changed(-1), more: changed(1) };
 }
