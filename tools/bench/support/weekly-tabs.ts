@@ -56,7 +56,7 @@ function connect(origin: string) {
   const ask: Ask = async (name, request) => {
     const answer = (await socket.emitWithAck(String(name), request)) as Answer<typeof name>;
     if (!answer.ok) throw new Error(`${name} was refused: ${answer.code}`);
-    return answer as Extract<Answer<typeof name>, { ok: true }>;
+    return answer;
   };
   return { ask, socket, bytes: () => ({ json: traffic.json, sent: traffic.tcp?.bytesRead ?? 0 }) };
 }

@@ -193,14 +193,14 @@ describe('after the role of a roster’s column is changed', () => {
 });
 
 describe('as a spreadsheet', () => {
-  test('sections follow all other columns, in a class that has any', async () => {
+  test('sections follow all other columns but the standings, in a class that has any', async () => {
     const plain = bookOf([row('A'), row('B')]);
     const divided = bookOf([row('A', { section: 'Lab A' }), row('B')]);
     const [head = [], ...lines] = cells(fileOf('spreadsheet', divided).text);
     expect(head).toEqual([...(cells(fileOf('spreadsheet', plain).text)[0] ?? []), 'section']);
     expect(lines.map((line) => line.at(-1))).toEqual(['Lab A', '']);
     const [one = {}] = await detailed(divided, { marks: { marks: {}, counted: {}, sessions: [] } });
-    expect(Object.entries(one).at(-1)).toEqual(['section', 'Lab A']);
+    expect(Object.entries(one).findLast(([name]) => !name.endsWith('_standing'))).toEqual(['section', 'Lab A']);
   });
 
   test('the term’s export lists every student with the average, both marks, statuses and notes', () => {

@@ -84,7 +84,7 @@ const texts = (line: HTMLTableRowElement) =>
   [...line.cells].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim());
 /** Each column's median, and the words below its histogram. */
 const spreads = () =>
-  texts(screen.getByRole<HTMLTableElement>('grid').rows[1]).map((text) => text.replace(' median 0100', ':'));
+  texts(screen.getByRole<HTMLTableElement>('grid').rows[1]).map((text) => text.replace(/^median (\S+) 0100/, '$1:'));
 const table = () => lines().map(texts);
 const AVERAGE = expect.stringMatching(/^Average of \d columns?$/);
 const at = (line: number, column: number) => lines()[line]?.cells[column]?.querySelector('button') as HTMLElement;
@@ -417,12 +417,12 @@ describe('assigning homework', () => {
     return opened;
   }
 
-  test('practice proposes, for each concept, those who need work on it or have shown nothing', async () => {
+  test('practice proposes, for each concept, those who need work on it', async () => {
     const { taught } = await openForm('Assign practice');
     await press('Assign');
     const practice = [
       { concept: 'choosing', records: ['r-Ann', 'r-Bob'] },
-      { concept: 'promising', records: ['r-Bob', 'r-Cy'] },
+      { concept: 'promising', records: ['r-Bob'] },
     ];
     expect(taught).toMatchObject([{ task: { concepts: ['choosing', 'promising'] }, practice, leftOut: true }]);
   });

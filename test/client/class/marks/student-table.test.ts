@@ -6,7 +6,7 @@ import { mailLinkTo } from '#client/class/whole/dashboard/students/mail-link.ts'
 import { conceptWords } from '#client/ui/words/by-id.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { settled } from '../../support/fake-socket.ts';
-import { bookOf, homework, pair, row } from '../../support/gradebook.ts';
+import { bookOf, homework, meeting, pair, row } from '../../support/gradebook.ts';
 import { press } from '../../support/sessions-board.ts';
 import {
   bodyRows,
@@ -207,7 +207,7 @@ describe('the addresses of a filter', () => {
   test('can only be copied if they are too many for a link', async () => {
     const rows = Array.from({ length: 40 }, (_, i) => row(`No ${i}`, { email: `${'x'.repeat(40)}${i}@example.edu` }));
     await openStudents(needing(rows));
-    expect(screen.queryByRole('link', { name: /^Write to/ })).toBeNull();
+    expect(screen.queryByRole('link', { name: /^Write to these/ })).toBeNull();
     expect((await copied('Copy addresses')).split(', ')).toHaveLength(40);
   });
 
