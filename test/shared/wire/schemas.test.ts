@@ -70,6 +70,7 @@ describe('every request', () => {
             `${name} ${key}`,
           ) ||
           (name === 'ticketAnswers' && key === 'cell') ||
+          (name === 'standings' && key === 'scope') ||
           // The handler asks for a name unless `as` is given.
           ((name === 'attempt' || name === 'beginWorksheet') && key === 'name') ||
           ((name === 'worksheet' || name === 'records') && key === 'command');

@@ -125,10 +125,14 @@
     container-type: inline-size;
     text-align: center;
   }
-  /* The count shrinks to stay on one line, since a second vote halves its column. */
   .progress b {
-    font-size: min(var(--text-6), 200cqi / var(--length));
     white-space: nowrap;
+  }
+  /* The count shrinks to stay on one line, since a second vote halves its column. */
+  @supports (width: 1cqi) {
+    .progress b {
+      font-size: min(var(--text-6), 200cqi / var(--length));
+    }
   }
   @media (max-width: 36rem) {
     .bar {

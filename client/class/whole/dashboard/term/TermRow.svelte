@@ -218,15 +218,6 @@
       display: none;
     }
   }
-  @media not all and (min-width: 75rem) {
-    .replay {
-      width: var(--touch);
-      padding: 0;
-    }
-    .replay span {
-      display: none;
-    }
-  }
   /* The row becomes a card. */
   @media not all and (min-width: 62rem) {
     .meeting {
@@ -236,6 +227,13 @@
     .more {
       order: -1;
     }
+    .replay {
+      width: var(--touch);
+      padding: 0;
+    }
+    .replay span {
+      display: none;
+    }
     td:not(.more) {
       flex: 1 1 100%;
       padding-inline-start: 1.75rem;
@@ -243,13 +241,11 @@
     td:not(.more) > :global(*:first-child) {
       margin-top: var(--s-2);
     }
+    .hasBegun td:not(.more) {
+      flex-basis: max(45%, 17rem);
+    }
     .ticket .figure {
       max-width: 14rem;
-    }
-  }
-  @media (min-width: 36rem) and (max-width: 61.99rem) {
-    .hasBegun td:not(.more) {
-      flex-basis: 45%;
     }
   }
 </style>

@@ -159,18 +159,10 @@
       width: 11%;
     }
     .games {
-      width: 19%;
+      width: 22%;
     }
     .ticket {
       width: 15.5%;
-    }
-    .more {
-      width: 5.75rem;
-    }
-  }
-  @media (min-width: 75rem) {
-    .games {
-      width: 23%;
     }
     .more {
       width: 8.25rem;
