@@ -133,6 +133,7 @@ const SECOND_DEVICES: readonly KnownDifference[] = [
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
   '0.11.0': [OTHERS_EXTENSION, NIGHTS_TICK, JOINED_LATE, CUMULATIVE_STANDINGS, ...SECOND_DEVICES],
   '0.10.0': [
+    CUMULATIVE_STANDINGS,
     OTHERS_EXTENSION,
     KEPT_FOR_GOOD,
     DELAY_OUTLASTS_TAKEOVER,

@@ -94,7 +94,6 @@ const playing: Trade = async (client, socket, i) => {
   await client.ask(socket, 'follow', { stance: 'follows' });
   await client.ask(socket, 'debrief', {});
   await client.post('shares/offer', JSON.stringify({ code, token, session }));
-  await client.post('shares/titles', JSON.stringify({ code, token, sessions: [session] }));
   const { link } = await client.post('shares', JSON.stringify({ code, token, session, seat: null, days: 1 }));
   await client.post('shared', JSON.stringify({ link }));
 };
@@ -136,6 +135,7 @@ const teaching: Trade = async (client, socket) => {
   await client.act(socket, { type: 'end' });
   await client.post('shares/games', JSON.stringify({ code, token }));
   await client.post('shares/game', JSON.stringify({ code, token, session }));
+  await client.post('shares/titles', JSON.stringify({ code, token, sessions: [session] }));
   await ask('results', { assignment: 1 });
   await ask('attemptEvidence', { code, token: attempt.token });
   const worksheet = { code, assignment: 2, token: newToken() };

@@ -33,6 +33,7 @@ describe('a warning', () => {
     const hint = {
       note: 'What have you promised?',
       noteOnly: true,
+      markShown: () => undefined,
       get id() {
         return sent.get('id') ?? null;
       },

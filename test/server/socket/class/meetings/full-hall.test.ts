@@ -7,20 +7,21 @@ const ROOMS = 9;
 
 async function classOf(students) {
   const live = await BattleClass.open('full hall');
+  // A server takes the store's methods when it starts.
+  vi.spyOn(live.server.store, 'commit');
+  await live.restart();
   await live.arrive(students);
   return live;
 }
 
 /** Presses Next, and returns the types of the events in each commit to the class's log. */
 async function commitsOfNext(live, isDone) {
-  const commit = vi.spyOn(live.server.store, 'commit');
+  const commit = live.server.store.commit.mockClear();
   await live.next();
   expect(await live.pass(60, isDone)).toBe(true);
-  const commits = commit.mock.calls
+  return commit.mock.calls
     .flatMap(([appends]) => appends.filter(({ stream }) => stream === classStream(live.code)))
     .map(({ lines }) => lines.map((line) => JSON.parse(line).type));
-  commit.mockRestore();
-  return commits;
 }
 
 test('starting battles in nine rooms takes no more database commits than starting one', async () => {
@@ -29,6 +30,7 @@ test('starting battles in nine rooms takes no more database commits than startin
     const live = await classOf(6 * rooms);
     counts.push((await commitsOfNext(live, () => live.classroom.state.games.length === rooms)).length);
   }
+  expect(counts[0]).toBeGreaterThan(0);
   expect(counts[1]).toBe(counts[0]);
 });
 

@@ -1,6 +1,6 @@
 /** Meetings' dates, the homework that follows a meeting, and the Meetings tab's summary of both. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { sittingAttendance, sparesAbsentees, understandingAt } from '#client/class/marks/results/results.ts';
+import { sittingAttendance, sparesAbsentees, ticketSpread } from '#client/class/marks/results/results.ts';
 import {
   homeworkProgressOf,
   endCommand,
@@ -200,7 +200,7 @@ test('the term overview shows two sections’ status, attendance and homework pr
   await term.homework(1, { name: 'Bo' }, [true]);
   const book = await term.book();
   expect(sittingAttendance(book, { meeting: 1, section: 'Mon' })).toEqual({ count: 2, all: 3 });
-  expect(understandingAt(book, 1)).toEqual({ mean: 50, count: 2 });
+  expect(ticketSpread(book, { meeting: 1, section: null })).toMatchObject({ mean: 50, count: 2 });
   expect(homeworkProgressOf(book, (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4, begun: 2 });
   await term.teach({ type: 'set-assignment', assignment: 1, open: false, until: null });
   expect(homeworkProgressOf(await term.book(), (await term.desk()).assignments[0])).toEqual({
