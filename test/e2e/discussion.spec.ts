@@ -70,7 +70,9 @@ test('nothing on the projector or a phone gives the answer away before the instr
     }
   };
 
-  await expect(desk.getByRole('radio').first()).toHaveAccessibleName(/Room 1, officer 2 The move that broke agreement/);
+  await expect(desk.getByRole('radio').first()).toHaveAccessibleName(
+    /Room 1, game 1, officer 2 The move that broke agreement/,
+  );
   await expect(desk.getByRole('radio').first()).toBeChecked();
   await desk.getByRole('button', { name: 'Show answers' }).click();
   await expect(desk.getByRole('region', { name: 'Preview' })).toContainText(/Agreement broke.*made by Student \d/s);

@@ -143,7 +143,7 @@ test('a class, its replay and its homework work through a tunnel, and a student 
     await instructor.button('Pause all').click();
     await instructor.pastGames();
     await instructor
-      .button(/^Replay: /)
+      .button(/^Replay: .*Room \d/)
       .first()
       .click();
     const link = await expiringLink(page);

@@ -36,7 +36,7 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     await expect(wall.getByRole('heading', { name: /^Put right:/ })).toBeVisible();
     await expect(wall.locator('.space-time').first()).toContainText('general 1');
     await wall.close();
-    await page.goto(`${dashboard}?tab=meetings&meeting=1`);
+    await page.goto(`${dashboard}?tab=meetings&meeting=3`);
     await expect(moments.getByRole('checkbox', { checked: true })).toHaveCount(1);
     await expect(moments).not.toContainText('The debrief is');
   });

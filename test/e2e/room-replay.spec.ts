@@ -78,7 +78,7 @@ test('a class’s replay names its students for the instructor, and a student in
   await expect(page.getByRole('link', { name: 'Empty board' })).toHaveAttribute('target', '_blank');
   await page.keyboard.press('Escape');
   await page.getByRole('heading', { name: 'Games played' }).click();
-  await page.getByRole('button', { name: /^Replay: / }).click();
+  await page.getByRole('button', { name: /^Replay: .*Room \d/ }).click();
   await page.waitForURL(/\/replay\//);
   await page.reload();
   await expect(page).toHaveTitle(/Room 1\b/);

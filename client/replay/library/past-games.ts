@@ -93,12 +93,14 @@ export function campaignStars(games: GameGroup): { readonly stars: number; reado
 }
 
 /** Chinese is typed without the spaces that the interface puts around a number. */
-const CHINESE_SPACES = /(?<=\p{sc=Han}) (?=\d+(?![\w:]))|(?<=第 ?\d+) /gu;
+const SPACE_BEFORE_NUMBER = /(\p{sc=Han}) (?=\d+(?![\w:]))/gu;
+const SPACE_AFTER_ORDINAL = /(第\d+) /g;
 
 const searchable = (text: string): string =>
   plainKey(plainText(text))
     .replaceAll(/[\s,]+/g, ' ')
-    .replaceAll(CHINESE_SPACES, '');
+    .replaceAll(SPACE_BEFORE_NUMBER, '$1')
+    .replaceAll(SPACE_AFTER_ORDINAL, '$1');
 
 /** A word, with any number that follows it. */
 const TERM = /\S+(?: \d+(?![\w:]))?/g;
