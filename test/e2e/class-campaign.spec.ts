@@ -151,7 +151,7 @@ test('a rehearsal plays the march at the chosen pace, and its nights can be disc
     .click();
   const game = page.getByRole('region', { name: /^Room \d, night \d/ });
   await game.getByRole('combobox', { name: 'Fort' }).selectOption({ index: 0 });
-  await expect(game.locator('.space-time')).toBeVisible();
+  await expect(game.locator('.board')).toBeVisible();
   await look(page, 'march', 'recap');
   await instructor.button('Present this game').click();
   await expect(wall.getByRole('heading', { name: /· Room \d/ })).toBeVisible();

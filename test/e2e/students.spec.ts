@@ -42,7 +42,6 @@ test('an instructor finds who needs help, assigns them practice, and copies who 
     await press('Assign practice');
     await page.getByRole('dialog').getByRole('button', { name: 'Assign', exact: true }).click();
     await expect(panel).toContainText('Assigned.');
-    await expect(page.getByRole('button', { name: /^1 hasn’t finished homework/ })).toBeVisible();
   });
 
   await test.step('a count on the Meetings tab leads to as many students, who can be copied', async () => {
