@@ -118,13 +118,17 @@ function withRight(tally: Tally, attempt: FirstAttempt, needed: readonly Side[])
   return { ...tally, right, run, uncleared, sides, options, isUnderstood };
 }
 
-/** A right move doesn't make up for a wrong answer, because games seldom pose the hard cases that questions do. */
+/**
+ * A right move doesn't make up for a wrong answer, because games seldom pose the hard cases that questions do. A wrong move
+ * or two are easier to make up for, because moves are made in a hurry.
+ */
 function unclearedAfter(run: readonly FirstAttempt[], misses: readonly Miss[]): readonly Miss[] {
   if (run.length < Math.max(ENOUGH, Math.min(misses.length, LONGEST_RUN))) return misses;
   return misses.filter((miss) => {
     const alike = run.filter(({ side, isAnswer }) => side === (miss.side ?? side) && (isAnswer || !miss.isAnswer));
-    const isSlip = !miss.isAnswer && misses.every((other) => other === miss || other.side !== miss.side);
-    return alike.length < (isSlip ? 1 : ENOUGH);
+    const onItsSide = misses.filter(({ side }) => side === miss.side);
+    const areSlips = onItsSide.length <= ENOUGH && onItsSide.every(({ isAnswer }) => !isAnswer);
+    return alike.length < (areSlips ? 1 : ENOUGH);
   });
 }
 

@@ -147,8 +147,8 @@ function isCleared(miss: Attempt, uncleared: readonly Attempt[], since: readonly
   if (since.length < (uncleared.length >= 3 ? 3 : 2)) return false;
   const isAnswer = ({ option }: Attempt): boolean => option !== undefined;
   const alike = since.filter((one) => (!miss.side || one.side === miss.side) && (!isAnswer(miss) || isAnswer(one)));
-  const isOnlyOnItsSide = uncleared.filter(({ side }) => side === miss.side).length === 1;
-  return alike.length >= (!isAnswer(miss) && isOnlyOnItsSide ? 1 : 2);
+  const onItsSide = uncleared.filter(({ side }) => side === miss.side);
+  return alike.length >= (onItsSide.length > 2 || onItsSide.some(isAnswer) ? 2 : 1);
 }
 
 function unclearedAfter(attempts: readonly Attempt[]): Attempt[] {

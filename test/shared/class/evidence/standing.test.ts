@@ -139,6 +139,11 @@ describe('pressing one button', () => {
     expect(accepting(sofar, refuses, refuses).standing).toBe('understood');
   });
 
+  test('two wrong moves on one side are slips, which one right move on that side makes up for', () => {
+    const sofar = [...times(2, accepts(false)), accepts(true)];
+    expect([accepting(sofar).standing, accepting(sofar, refuses).standing]).toEqual(['needs-work', 'understood']);
+  });
+
   test('a student who rightly accepts, but keeps a wrong notebook, is cleared only by right acceptances', () => {
     const sofar = [...times(3, accepts(false, 'G9')), ...times(5, refuses)];
     expect(accepting(sofar).standing).toBe('needs-work');
