@@ -21,6 +21,7 @@
 
 <div class="line-2">
   {#if link !== null}
+    <!-- eslint-disable-next-line no-restricted-syntax -- The link opens a mail program. -->
     <a class="button" href={link}><Icon name="write" />{m.students_write({ count: addresses.length })}</a>
   {/if}
   <button class="button" onclick={() => void copying.copy(text, () => field)}>

@@ -33,6 +33,7 @@
   <p><bdi>{identifiers.join(' · ')}</bdi></p>
   {#if !hidden.outcomes}<p>{figures.join(' · ')}</p>{/if}
   {#if link}
+    <!-- eslint-disable-next-line no-restricted-syntax -- The link opens a mail program. -->
     <p><a class="text-button bold" href={link}>{m.students_write_to({ address: row.email ?? '' })}</a></p>
   {/if}
 </div>
