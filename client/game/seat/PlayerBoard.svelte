@@ -57,6 +57,8 @@
     scenery?: Snippet | undefined;
     /** The desk's prompt. A hint replaces it, and a mishap or a lesson's story comes before it. */
     prompt: string;
+    /** What the line draws after its words. */
+    drawing?: Snippet | undefined;
     /** A key that changes whenever the meaning of the controls does. */
     situation: string;
     help: StepwiseHelp | null;
@@ -86,6 +88,7 @@
     table,
     scenery,
     prompt,
+    drawing,
     situation,
     help,
     isHinting = $bindable(),
@@ -304,6 +307,7 @@
     {:else}
       {prompt}
     {/if}
+    {@render drawing?.()}
   {/snippet}
   {#snippet beside()}
     {#if isLive && !retry && !isCampaign && play.view.ends !== null}

@@ -41,7 +41,7 @@
   .current span {
     color: var(--ink);
   }
-  .ahead > :global(.stamp:not([aria-pressed='true'], .due)) {
+  .ahead > :global(.stamp:not([aria-pressed='true'])) {
     border: 2px dashed var(--line);
     background: none;
     color: var(--ink-2);

@@ -1,28 +1,36 @@
 <script lang="ts">
   import Stamp from '../../ui/board/Stamp.svelte';
+  import Delay from './Delay.svelte';
   import type { Offer } from './offer.ts';
   import Row from './Row.svelte';
 
   /** A row of stamps. If its moves change, all of its stamps are replaced, so that none slides into another's place. */
   interface Props {
     label: string;
-    /** Set if it is too early for these stamps. */
-    step?: 'ahead' | undefined;
     offers: readonly Offer[];
     /** Whether the stamps have keyboard shortcuts. Only the desk's own row does. */
     hasKeys?: boolean;
     firstKey?: number;
+    /** Gives the game time, for drawing the stamps' delays. */
+    now?: () => number;
   }
-  let { label, step, offers, hasKeys = true, firstKey = 1 }: Props = $props();
+  let { label, offers, hasKeys = true, firstKey = 1, now }: Props = $props();
 
   const layout = $derived(offers.map(({ key }) => key).join());
 </script>
 
 {#key layout}
   <div class={{ tight: offers.length > 2 }}>
-    <Row {label} {step} bare>
-      {#each offers as { key, ...stamp }, i (key)}
-        <Stamp {...stamp} move={key} aria-keyshortcuts={hasKeys ? `${i + firstKey}` : undefined} />
+    <Row {label} bare>
+      {#each offers as { key, delay, ...stamp }, i (key)}
+        <Stamp
+          {...stamp}
+          {...delay && { detail: '' }}
+          move={key}
+          aria-keyshortcuts={hasKeys ? `${i + firstKey}` : undefined}
+        >
+          {#if delay && now}<Delay {...delay} {now} />{/if}
+        </Stamp>
       {/each}
     </Row>
   </div>
@@ -30,6 +38,8 @@
 
 <style>
   div :global(button.stamp[disabled]) {
+    position: relative;
+    isolation: isolate;
     border-style: dashed;
     background: none;
   }

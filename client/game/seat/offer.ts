@@ -7,9 +7,9 @@ export interface Offer extends LetterFace {
   readonly label?: string | undefined;
   readonly hinted?: boolean | undefined;
   readonly disabled?: boolean;
+  /** The span of game time during which it is disabled, which is drawn on it. */
+  readonly delay?: { readonly from: number; readonly until: number };
   /** Set for a stamp that stays down once it is pressed. */
   readonly pressed?: boolean;
-  /** A CSS class. `due` keeps the stamp solid in a row whose step is still to come. */
-  readonly class?: string;
   readonly onpress: () => void;
 }

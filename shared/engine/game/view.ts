@@ -12,6 +12,8 @@ import type { Seat } from './seats.ts';
 export interface Received<L = Letter> {
   readonly letter: L;
   readonly firstAt: number;
+  /** When its latest copy arrived. */
+  lastAt: number;
   /** How many letters the player had sent when it first arrived. */
   readonly after: number;
   arrivals: number;
@@ -134,9 +136,12 @@ function noteSent(view: PlayerView, letter: Letter): void {
 
 function receive(view: PlayerView, letter: Letter): void {
   const before = view.received.get(letter.id);
-  if (before) before.arrivals += 1;
-  else {
-    view.received.set(letter.id, { letter, firstAt: view.at, after: view.sent.length, arrivals: 1, answered: false });
+  if (before) {
+    before.arrivals += 1;
+    before.lastAt = view.at;
+  } else {
+    const { at, sent } = view;
+    view.received.set(letter.id, { letter, firstAt: at, lastAt: at, after: sent.length, arrivals: 1, answered: false });
     if ('re' in letter) view.slowestReply = Math.max(view.slowestReply, view.at - view.lastSentAt);
   }
 }

@@ -46,10 +46,10 @@ export async function tap(...targets: readonly (Name | HTMLElement)[]): Promise<
   await settled();
 }
 
-/** The names of the stamps that can be pressed. */
+/** The names of the stamps that can be pressed, apart from Wait. */
 export const stamps = (): readonly string[] =>
   buttons(document.querySelector('.desk fieldset') ?? document)
-    .filter((one) => !isStep(one))
+    .filter((one) => !isStep(one) && one.dataset['move'] !== 'wait')
     .map(nameOf);
 /** The names of the letters on the board. */
 export const letters = (): readonly string[] =>
@@ -61,7 +61,15 @@ export const round = (n: number): string => plain(document.querySelector(`.seat 
 /** The controls that “Show me” points at, in the order of the page. */
 export const shown = (): readonly HTMLElement[] => buttons().filter((one) => one.matches('[aria-current="step"]'));
 
-export const prompt = (): string => plain(document.querySelector('.desk h2')?.textContent);
+/** The words of the desk's line, without the replies that it draws. */
+export function prompt(): string {
+  const line = document.querySelector('.desk h2')?.cloneNode(true) as HTMLElement | undefined;
+  line?.querySelector('.replies')?.remove();
+  return plain(line?.textContent);
+}
+/** What a screen reader says of those replies, and of the majority. */
+export const replies = (): readonly string[] =>
+  [...document.querySelectorAll('.replies .hidden')].map((one) => plain(one.textContent));
 export const warning = (): string => plain(front().querySelector('[role="alert"]')?.textContent);
 export const page = (): string => plain(document.body.textContent);
 export const notebook = (): string => plain(screen.getByRole('group', { name: m.general_notebook() }).textContent);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorsOf, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
+  import { acceptorsOf, proposersOf, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
   import { correctAnswerTo } from '#shared/protocols/paxos/play/bots/general-bot.ts';
   import LessonQuestion from '../lessons/scripts/LessonQuestion.svelte';
   import PlayerBoard from '#client/game/seat/PlayerBoard.svelte';
@@ -15,9 +15,11 @@
   import DeskTable from './DeskTable.svelte';
   import GeneralHalf from './GeneralHalf.svelte';
   import { DeskGuidance } from './guidance.svelte.ts';
-  import { letterCardOf, lettersOf } from './letters.ts';
+  import { letterCardOf, lettersOf, replyArrivals } from './letters.ts';
   import MoreMoves from './MoreMoves.svelte';
+  import { isInRound, officerStepsOf } from './officer.ts';
   import OfficerHalf from './OfficerHalf.svelte';
+  import Replies from './Replies.svelte';
   import RulesPanel from './RulesPanel.svelte';
 
   /** A seat in a game of Paxos: the frame that both roles share, around the officer's or the general's half. */
@@ -32,7 +34,10 @@
   const guidance = new DeskGuidance(model);
   const { play, isGeneral, isPaxos } = model;
   const { header, seat } = play;
-  const { letter, step } = $derived(model);
+  const { letter, step, prompt } = $derived(model);
+
+  /** Without a guide, an officer's turn begins with the first offered move, or its sound would say when there are enough replies. */
+  const waits = $derived(step.waits && (isGeneral || header.level === 'guided' || officerStepsOf(prompt).length === 0));
 
   let isHinting = $state(false);
 
@@ -46,6 +51,16 @@
 </script>
 
 {#snippet table(height: number, slack: number)}<DeskTable {model} {isHinting} {height} {slack} />{/snippet}
+{#snippet replies()}
+  {const arrivals = $derived(isInRound(prompt) ? replyArrivals(prompt.view) : [])}
+  {#if arrivals.length > 0}
+    <Replies
+      {arrivals}
+      n={prompt.view.proposer.highest}
+      quorum={prompt.detail === 'verdicts' ? quorumOf(header.armies) : null}
+    />
+  {/if}
+{/snippet}
 
 <PlayerBoard
   {desk}
@@ -57,10 +72,11 @@
   table={isPaxos ? table : undefined}
   pins={isPaxos ? undefined : lastLetterFrom}
   prompt={cast.sentence(guidance.line)}
+  drawing={isGeneral ? undefined : replies}
   situation={model.situation}
   help={guidance.help}
   bind:isHinting
-  waits={step.waits}
+  {waits}
   job={isGeneral ? m.class_now_general() : m.class_now_officer()}
   news={desk.lesson ? newRulesWords(play.view) : undefined}
 >

@@ -33,7 +33,7 @@
 
 {#each rows as row, i (i)}
   {const offers = $derived(row.map((offer) => ({ ...offer, disabled: submission.paused || offer.disabled === true })))}
-  {#if row.length > 0}<Stamps label={m.desk_moves()} {offers} hasKeys={false} />{/if}
+  {#if row.length > 0}<Stamps label={m.desk_moves()} {offers} hasKeys={false} now={model.props.now} />{/if}
 {/each}
 <p class="muted">{standingOrderWords(play.view)}</p>
 <Stamps label={m.order_heading()} offers={orderOffers(prompt, null, submission, true)} hasKeys={false} />

@@ -34,7 +34,7 @@
   <Announcement {play} />
   {#if offers.length > 0 || remedies.length === 0}{@render stamps()}{/if}
   {#if remedies.length > 0}
-    <Stamps label={m.desk_remedies()} offers={remedies} firstKey={7} />
+    <Stamps label={m.desk_remedies()} offers={remedies} firstKey={7} now={model.props.now} />
   {/if}
 {:else}
   {const tells = $derived(prompt.mayWrite && step.move?.type !== 'order')}

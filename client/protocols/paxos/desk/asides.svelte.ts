@@ -1,4 +1,4 @@
-/** Desk actions that send nothing: exploring "what if" in the table, unfolding the numbers, and answering the general's quiz. */
+/** Desk actions that send nothing: exploring "what if" in the table, unfolding the numbers, waiting, and answering the general's quiz. */
 import { SvelteSet } from 'svelte/reactivity';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import { isContested } from '#shared/engine/game/mode.ts';
@@ -10,8 +10,8 @@ import type { CellAction } from '../boards/RoundCell.svelte';
 import { hasSeenIdea, markIdeaSeen } from '../experience.ts';
 import type { DeskPrompt } from './prompt.ts';
 import { openQuestion } from './general.ts';
-import { hasMajority, stepOffers, officerStepsOf } from './officer.ts';
-import type { MoveSender } from './offers.ts';
+import { hasMajority, isInRound, stepOffers, officerStepsOf } from './officer.ts';
+import { waitOffer, type MoveSender } from './offers.ts';
 
 const ANSWERS = [
   ['yes', m.desk_quiz_yes, m.desk_quiz_not_yes],
@@ -30,6 +30,9 @@ export class LocalDeskActions {
   #hasAnswered = $state(hasSeenIdea('question'));
   /** When the officer unfolded the numbers. They fold again at the player's next event or timeout. */
   #unfoldedAt = $state<string | null>(null);
+
+  /** When the officer pressed Wait. It stays down until their next event or timeout. */
+  #waitingAt = $state<string | null>(null);
 
   #comment = $state.raw<{ words: () => string; at: number } | null>(null);
 
@@ -116,12 +119,18 @@ export class LocalDeskActions {
     if (isFolded && steps.includes('ask') && (this.#isUnfolded || shown?.type === 'prepare'))
       return [...numbers, { key: 'back', title: m.desk_fold_numbers(), onpress: () => this.#unfold(false) }];
     const again = { key: 'again', title: m.desk_ask_again(), onpress: () => this.#unfold(true) };
-    const wait = prompt.retry?.wait;
     return [
       ...steps.flatMap((step) => (step === 'ask' && isFolded ? again : stepOffers(prompt, step, shown, sender))),
-      // A retry always offers waiting, so that the stamp says nothing about the answer.
-      ...(wait ? [{ key: 'wait', title: m.desk_wait_button(), onpress: wait }] : []),
+      ...this.#waitOffers(),
     ];
+  }
+
+  /** In a retry, waiting is an answer, which is judged like any other. */
+  #waitOffers(): readonly Offer[] {
+    const prompt = this.#prompt();
+    if (prompt.retry) return prompt.retry.wait ? [waitOffer(prompt.retry.wait)] : [];
+    const isWaiting = this.#waitingAt === this.#moment;
+    return isInRound(prompt) ? [waitOffer(() => (this.#waitingAt = isWaiting ? null : this.#moment), isWaiting)] : [];
   }
 
   /** The accepted time about which a general may guess. Null until the quiz on whether it is chosen is over. */

@@ -23,11 +23,32 @@ export function currentRequests({ sent, proposer: { highest, accepts } }: Player
   return sent.filter((one): one is Request => one.kind === kind && one.n === highest);
 }
 
-/** The replies that have arrived since the officer first sent their current request. Some may be for older ones. */
-export function repliesSince(view: PlayerView): readonly Reply[] {
+function receivedSince(view: PlayerView): readonly Received<Reply>[] {
   const since = view.sent.indexOf(currentRequests(view)[0] as Letter);
-  return [...view.received.values()].flatMap(({ letter, after }) => ('re' in letter && after > since ? letter : []));
+  return [...view.received.values()].filter((one): one is Received<Reply> => 're' in one.letter && one.after > since);
 }
+
+/** The replies that have arrived since the officer first sent their current request. Some may be for older ones. */
+export const repliesSince = (view: PlayerView): readonly Reply[] => receivedSince(view).map(({ letter }) => letter);
+
+/** One messenger's reply. `key` tells a copy from its original. */
+export interface ReplyArrival {
+  readonly key: string;
+  readonly letter: Reply;
+  readonly at: number;
+}
+
+/** The same replies in the order of their arrival, with an entry for each copy. */
+export const replyArrivals = (view: PlayerView): readonly ReplyArrival[] =>
+  receivedSince(view)
+    .flatMap(({ letter, arrivals, firstAt, lastAt }) =>
+      Array.from({ length: arrivals }, (_, i) => ({
+        key: `${letter.id} ${i}`,
+        letter,
+        at: i === 0 ? firstAt : lastAt,
+      })),
+    )
+    .sort((a, b) => a.at - b.at);
 
 export function silentGenerals(view: PlayerView): readonly Acceptor[] {
   const ids = currentRequests(view).map(({ id }) => id);

@@ -2,9 +2,9 @@
  * The status line of a Paxos desk, from the player's own view. It says what has happened, and leaves the decision to the
  * player. Each call reads the current language, so callers redraw.
  */
-import { armyOf, isAcceptor, quorumOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import { isAcceptor, quorumOf, type Acceptor } from '#shared/engine/game/seats.ts';
 import { isContested, isVersus } from '#shared/engine/game/mode.ts';
-import { samePair, type Letter, type Reply, type Request } from '#shared/protocols/paxos/letters.ts';
+import { samePair, type Letter, type Request } from '#shared/protocols/paxos/letters.ts';
 import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
 import { nextNumber } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
@@ -35,7 +35,7 @@ interface Focus {
 export function statusLineOf(prompt: DeskPrompt, focus: Focus): string {
   const { view, isLed, choosesStep } = prompt;
   const { header, seat, ends, order } = view;
-  if (prompt.retry) return retryLine(prompt, focus.letter);
+  if (prompt.retry) return focus.letter === null ? m.table_what_now() : deskNextStep(prompt, focus.letter).words;
   if (ends !== null && order === undefined) return m.order_dawn();
   if (isAcceptor(seat) && !isLed && focus.letter === null && order !== undefined) return orderWords(prompt);
   if (focus.hasCoachChanged && view.sent.length + view.knowledge.told.size === 0) return coachWords(header);
@@ -50,12 +50,6 @@ export function statusLineOf(prompt: DeskPrompt, focus: Focus): string {
 export function coachWords({ uncoached, learnt, redLimits }: PlayerView['header']): string {
   if (uncoached) return learnt ? m.desk_uncoached_learnt() : m.desk_uncoached();
   return redLimits ? m.desk_coached_match() : m.desk_coached();
-}
-
-function retryLine(prompt: DeskPrompt, letter: Request | null): string {
-  if (letter !== null) return deskNextStep(prompt, letter).words;
-  const [request] = currentRequests(prompt.view);
-  return sentences([request && yesWords(prompt, request), m.table_what_now()]);
 }
 
 /** What has just happened, and then what the lesson, the story or the guide asks for. */
@@ -147,16 +141,17 @@ function officersLine(prompt: DeskPrompt): string {
     return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
   if (request === undefined && isVersus(header)) return m.desk_job_versus();
   if (request === undefined) return m.desk_job_officer({ quorum: quorumOf(header.armies), n: nextNumber(view) });
-  const from = (kind: Reply['kind']) => named(sendersOf(view, kind), cast);
-  if (steps.includes('announce') && knowledge.known.size > 0 && detail === 'verdicts')
-    return request.kind === 'accept' && hasMajority(view) ? m.desk_accepted(from('accepted')) : m.desk_how_proof();
-  if (isRefused(view)) return steps.length === 0 && !hasRetryRow(view) ? m.desk_how_back_off() : refusalWords(prompt);
-  const awaited = awaitedGenerals(view);
-  const isStuck = isTimedOut && detail !== 'letters' && awaited.length > 0 && !hasMajority(view);
-  const news = yesWords(prompt, request);
-  if (news !== '' && isStuck) return m.desk_silent(named(awaited, cast));
-  if (news !== '') return news;
-  if (repliesSince(view).some(({ kind, n }) => kind === 'reject' && n === request.n)) return refusalWords(prompt);
+  const isProven = steps.includes('announce') && knowledge.known.size > 0 && detail === 'verdicts';
+  if (isProven) return request.kind === 'accept' && hasMajority(view) ? '' : m.desk_how_proof();
+  if (isRefused(view)) return refusalWords(prompt);
+  const replies = repliesSince(view);
+  // The desk draws the replies, so there is nothing to say about a yes until the others are overdue.
+  if (replies.some(({ kind }) => kind === yesReplyKind(request))) {
+    const awaited = awaitedGenerals(view);
+    const isStuck = isTimedOut && detail !== 'letters' && awaited.length > 0 && !hasMajority(view);
+    return isStuck ? m.desk_silent(named(awaited, cast)) : '';
+  }
+  if (replies.some(({ kind, n }) => kind === 'reject' && n === request.n)) return refusalWords(prompt);
   if (isTimedOut) return m.desk_silent(named(silentGenerals(view), cast));
   return proposer.prepared.size === 1 && request.kind === 'prepare' && !header.uncoached
     ? m.desk_round_promise()
@@ -179,44 +174,3 @@ const named = (generals: readonly Acceptor[], cast: NamedCast) => ({
   who: generalsWords(generals, cast),
   count: generals.length,
 });
-
-/** Describes the yes replies, if any, without revealing whether they suffice. */
-function yesWords({ view, cast, detail }: DeskPrompt, request: Request): string {
-  const generals = sendersOf(view, yesReplyKind(request));
-  const last = repliesSince(view).findLast(({ kind }) => kind === yesReplyKind(request));
-  if (last === undefined) return '';
-  if (!generals.includes(last.from))
-    return (last.kind === 'promise' ? m.desk_promised_late : m.desk_accepted_late)({
-      who: cast.label(last.from),
-      n: last.n,
-    });
-  return sentences([
-    last.kind === 'accepted' ? m.desk_accepted(named(generals, cast)) : promiseWords(view, generals, cast),
-    generals.length < view.header.armies && neededWords(view, detail),
-  ]);
-}
-
-/** Waiting has no stamp, so the line offers it, whether or not there are enough replies. */
-function neededWords(view: PlayerView, detail: DeskPrompt['detail']): string {
-  const quorum = quorumOf(view.header.armies);
-  const mayWait = silentGenerals(view).length > 0;
-  if (detail === 'verdicts') return (mayWait ? m.desk_needed_wait : m.desk_needed)({ quorum });
-  return mayWait ? m.desk_may_wait() : '';
-}
-
-/** Says who reported which time. The times are sorted, so that their order doesn't reveal which to adopt. */
-function promiseWords({ proposer }: PlayerView, generals: readonly Acceptor[], cast: NamedCast): string {
-  const reports = proposer.promises.get(proposer.highest);
-  const timeOf = (general: Acceptor): string | undefined => reports?.get(armyOf(general))?.value;
-  const reportersOf = (time: string): readonly Acceptor[] => generals.filter((general) => timeOf(general) === time);
-  const times = [...new Set(generals.flatMap((general) => timeOf(general) ?? []))].sort();
-  const [first] = times;
-  if (first === undefined) return m.desk_promised(named(generals, cast));
-  if (reportersOf(first).length === generals.length)
-    return m.desk_promised_reports({ ...named(generals, cast), time: first });
-  // Naming each general twice would be too long for a phone.
-  return sentences([
-    m.desk_promised_count({ count: generals.length }),
-    ...times.map((time) => cast.sentence(m.desk_reported({ ...named(reportersOf(time), cast), time }))),
-  ]);
-}

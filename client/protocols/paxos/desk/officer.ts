@@ -6,7 +6,7 @@ import { samePair, voteIn, type Reply, type Request } from '#shared/protocols/pa
 import { firstOwnNumbers } from '#shared/protocols/paxos/own-numbers.ts';
 import { nextNumber, highestPromisedRound, armiesNotYetTold } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
-import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
+import { FRIEND, isRefused } from '#shared/protocols/paxos/play/patience.ts';
 import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import type { Offer } from '#client/game/seat/offer.ts';
 import { m } from '#messages';
@@ -101,32 +101,37 @@ export function hasRetryRow(view: PlayerView): boolean {
   const { header, knowledge, down, ended, mishap } = view;
   if (!isVersus(header) || down || ended) return false;
   // A guide still asks for the proof after an announcement, and that stamp would slide down if the row beneath it went.
-  const isInRound = knowledge.told.size === 0 || (header.level === 'guided' && knowledge.known.size > 0);
-  return hasAnnounced(view) || (isInRound && currentRequests(view).length > 0 && mishap !== 'raid');
+  const isUntold = knowledge.told.size === 0 || (header.level === 'guided' && knowledge.known.size > 0);
+  return hasAnnounced(view) || (isUntold && currentRequests(view).length > 0 && mishap !== 'raid');
+}
+
+/** Whether an officer's round is still open to replies. They can then always choose to wait, whether or not they have enough. */
+export function isInRound({ view, retry }: DeskPrompt): boolean {
+  const { knowledge, down, ended, order } = view;
+  if (down || ended || currentRequests(view).length === 0) return false;
+  return retry !== undefined || (knowledge.told.size === 0 && !(order !== undefined && hasAnnounced(view)));
 }
 
 /** Each tap gives the generals another letter to answer, so these stamps are disabled while replies may be under way. */
-const unlessAwaiting = ({ view, hasJustAsked }: DeskPrompt, offers: readonly Offer[]): readonly Offer[] =>
-  hasJustAsked === true && hasRetryRow(view) ? offers.map((offer) => ({ ...offer, disabled: true })) : offers;
+function unlessAwaiting({ view, hasJustAsked }: DeskPrompt, offers: readonly Offer[]): readonly Offer[] {
+  if (hasJustAsked !== true || !hasRetryRow(view)) return offers;
+  const delay = { from: view.lastSentAt, until: view.lastSentAt + FRIEND.silence };
+  return offers.map((offer) => ({ ...offer, disabled: true, delay }));
+}
 
 /** The stamps for resending and asking again. An officer who has announced can only resend the announcement. */
 export function retryOffers(prompt: DeskPrompt, sender: MoveSender): readonly Offer[] {
   const { view } = prompt;
   const news = view.sent.findLast((one) => one.kind === 'announce');
   if (news === undefined) {
-    const [resend = { key: 'resend', title: m.desk_resend(), disabled: true, onpress: () => undefined }] = stepOffers(
-      prompt,
-      'resend',
-      null,
-      sender,
-    );
+    const resend = stepOffers(prompt, 'resend', null, sender).map((one) => ({ ...one, key: 'resend' }));
     const again = stepOffers(prompt, 'ask', null, sender).map((one) => ({
       ...one,
       label: undefined,
       title: m.desk_ask_again(),
       detail: m.desk_gives_up({ n: view.proposer.highest }),
     }));
-    return [{ ...resend, key: 'resend' }, ...again];
+    return [...resend, ...again];
   }
   const to = seatsOf(view.header.armies).filter((other) => armyOf(other) !== armyOf(view.seat));
   const onpress = (): void => sender.submit({ type: 'announce', to, value: news.value });

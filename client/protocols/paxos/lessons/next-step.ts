@@ -144,16 +144,18 @@ export function askAgainWords(view: PlayerView): string {
   return highestPromisedRound(view) === n ? m.lesson_again_used({ n }) : m.lesson_again_few({ n });
 }
 
+const hasNewReply = ({ received, lastSentAt }: PlayerView): boolean =>
+  [...received.values()].some(({ firstAt }) => firstAt > lastSentAt);
+
 function sceneWaitWords(view: PlayerView): string {
-  const { seat, header, sent, received, order, lastSentAt } = view;
+  const { seat, header, sent, order } = view;
   if (order !== undefined) return m.officer_advice_done();
   if (isAcceptor(seat)) return m.lesson_wait_letters();
   if (!header.officers?.some((officer) => officer === seat)) return m.lesson_watches();
   if (sent.length === 0) return m.lesson_turn_later();
-  const hasReply = [...received.values()].some(({ firstAt }) => firstAt > lastSentAt);
-  if (modeOf(header) === 'story' && hasReply) return m.lesson_others_turn();
+  if (modeOf(header) === 'story' && hasNewReply(view)) return m.lesson_others_turn();
   if (header.letters === 'announcements') return m.lesson_no_word();
-  return hasReply ? m.lesson_wait_letters() : m.lesson_under_way();
+  return hasNewReply(view) ? '' : m.desk_crossing();
 }
 
 /** Names the move in `words`, unless the lesson leaves it to the player. */
@@ -181,9 +183,8 @@ function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
   const move = adviceForOfficer(view, now, here.company);
   if (move === null) {
     if (order !== undefined) return waitFor(doneWords(view), true);
-    // At the guided level and in nights, the advice says when to retry.
-    const isAdvised = isGuided || isNight(header);
-    return waitFor(isAdvised || sent.length === 0 ? waitingWords(view) : m.lesson_wait_or_retry());
+    // Once a reply has come, the question is the one that a due move gets, so that it doesn't do the counting.
+    return waitFor(!isGuided && hasNewReply(view) ? m.table_what_now() : waitingWords(view));
   }
   const act = actIn(move, view);
   const decides = here.decides(move, view);
@@ -219,10 +220,11 @@ function announcing(view: PlayerView): NextStep {
   return last > lastSentAt ? { ...ask(m.lesson_confirm()), isFree: true } : waitFor(m.lesson_no_word(), last !== -1);
 }
 
-/** The text shown while waiting. It reveals nothing about later events. */
+/** The text shown while waiting. It reveals nothing about later events, and leaves an officer's replies to their drawing. */
 export function waitingWords(view: PlayerView): string {
   if (view.sent.length === 0 || isAcceptor(view.seat)) return m.lesson_wait_letters();
-  return isRefused(view) ? m.lesson_other_first() : m.lesson_under_way();
+  if (isRefused(view)) return m.lesson_other_first();
+  return hasNewReply(view) ? '' : m.desk_crossing();
 }
 
 export const doneWords = ({ header }: PlayerView): string =>

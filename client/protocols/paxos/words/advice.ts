@@ -22,6 +22,6 @@ export function adviceWords(advice: PlayerCommand | null, { order, seat, sent }:
     case undefined:
     case 'answer':
     case 'write':
-      return order === undefined ? m.officer_advice_wait() : m.officer_advice_done();
+      return order === undefined ? m.lesson_wait_letters() : m.officer_advice_done();
   }
 }

@@ -96,9 +96,9 @@ describe('the prompt for a player’s next step in a lesson', () => {
     expect(stepIn(game, due, { decisions: [{ by: 'P1', act: 'accept', n: 2 }] }).words).toContain('06:00');
   });
 
-  test('tells an officer who has sent prepare to wait or try again, at the coached level', () => {
+  test('tells an officer who has sent prepare that the letters are under way, at the coached level', () => {
     const game = paxos('P1', { level: 'coached' }).by('P1', prepare(1));
-    expect(stepIn(game, null)).toMatchObject({ words: m.lesson_wait_or_retry(), waits: true });
+    expect(stepIn(game, null)).toMatchObject({ words: m.desk_crossing(), waits: true });
   });
 
   test('tells a refused officer to let the other finish, at the guided level with other people playing', () => {

@@ -5,6 +5,7 @@
   import Stamps from '#client/game/seat/Stamps.svelte';
   import { m } from '#messages';
   import { chosenEvidenceIn, timeOptionsIn } from '../../desk/letters.ts';
+  import { waitOffer } from '../../desk/offers.ts';
   import { ballotLabel } from '../../words/letters.ts';
   import type { MarchOfficer } from './officer.svelte.ts';
   import type { OfficerStep } from './open-step.svelte.ts';
@@ -13,7 +14,7 @@
   interface Props {
     page: FortView;
     officer: MarchOfficer;
-    /** The step that the letters call for. Null while the officer has to wait. */
+    /** The step that the letters call for. Null until the first yes. */
     due: OfficerStep | null;
   }
   let { page, officer, due }: Props = $props();
@@ -70,25 +71,23 @@
   function leadingTo(step: OfficerStep): Offer {
     const isAgain = step === 'ask' && page.view.proposer.highest > 0;
     const title = isAgain ? m.desk_ask_again() : m.desk_go_to({ step: nameOf(step) });
-    return { key: isAgain ? 'again' : `open ${step}`, title, class: 'due', onpress: () => turn.open(step) };
+    return { key: isAgain ? 'again' : `open ${step}`, title, onpress: () => turn.open(step) };
   }
 
-  const offers = $derived([...stampsOf(turn.step), ...(due !== null && due !== turn.step ? [leadingTo(due)] : [])]);
-  /** Whether to de-emphasise the stamps as premature. At the exam level, that happens only while no reply has come at all. */
-  const isEarly = $derived.by(() => {
-    const { header, received, sent } = page.view;
-    if (due === turn.step || turn.step === 'ask') return false;
-    return (
-      header.level !== 'exam' || (due === null && [...received.values()].every(({ after }) => after < sent.length))
-    );
-  });
+  /** Changes with each of the officer's moves and each letter, which both release Wait. */
+  const moment = $derived(`${turn.layout} ${page.view.count}`);
+  let waitingAt = $state<string | null>(null);
+
+  const moves = $derived([...stampsOf(turn.step), ...(due !== null && due !== turn.step ? [leadingTo(due)] : [])]);
+  const waiting = $derived(waitOffer(() => (waitingAt = waitingAt === moment ? null : moment), waitingAt === moment));
+  const offers = $derived(page.ballot === null || turn.step === 'ask' ? moves : [...moves, waiting]);
 </script>
 
 {#key turn.layout}
   {#if offers.length === 0}
     <p class="muted small">{turn.step === 'propose' ? m.desk_ask_first() : m.desk_propose_first()}</p>
   {:else}
-    <Stamps label={nameOf(turn.step)} {offers} step={isEarly ? 'ahead' : undefined} />
+    <Stamps label={nameOf(turn.step)} {offers} />
   {/if}
 {/key}
 <!-- Each step can be opened at any time, so that a mistake stays possible. -->

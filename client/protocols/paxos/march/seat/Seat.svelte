@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
+  import { acceptorsOf, isAcceptor, proposersOf, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
   import { mayAccuse } from '#shared/protocols/paxos/march/decide.ts';
   import { fortStepsOf, type MarchMove } from '#shared/protocols/paxos/march/events.ts';
   import { atFort, ANNOUNCE_GRACE_MS, RAID_MS } from '#shared/protocols/paxos/march/header.ts';
@@ -36,6 +36,8 @@
   import { MarchGeneral } from './general.svelte.ts';
   import Horse from './Horse.svelte';
   import LongLetter from './LongLetter.svelte';
+  import { replyArrivals } from '../../desk/letters.ts';
+  import Replies from '../../desk/Replies.svelte';
   import { MarchOfficer } from './officer.svelte.ts';
   import { hasTakenPart, isNewKind, newsOf, nextFort, OVERDUE_MS, promptAt, tilesOf, walkersOf } from './reading.ts';
   import Scenery from './Scenery.svelte';
@@ -97,7 +99,9 @@
   const letter = $derived(general?.open?.letter ?? null);
   const isLong = $derived((general?.pages.length ?? 0) > 1);
   const mayVote = $derived(mayAccuse(play.view, at.now));
-  const tiles = $derived(withStars(tilesOf(play.view, at.now, cast, standIn), march.goals, fortsPassed(play.view)));
+  const tiles = $derived(
+    withStars(tilesOf(play.view, at.now, cast, standIn, at.fort), march.goals, fortsPassed(play.view)),
+  );
   const hasMoved = $derived(play.view.lastSentAt > 0 || submission.made > 0);
   const isAwaited = $derived(play.view.pending.some((one) => !isVanguards(one.letter.id)));
   const isDawn = $derived(isTooLate(play.view, at.now));
@@ -147,8 +151,11 @@
       });
     }
     if (page.order !== null) return m.march_prompt_fallen({ fort: name });
-    return m.march_at({ fort: name, what: promptAt(play.view, page, officer.stage, officer.turn.step) });
+    const what = promptAt(play.view, page, officer.stage, officer.turn.step);
+    return what === '' ? name : m.march_at({ fort: name, what });
   });
+  /** The replies are drawn only while they are the desk's subject, because a phone has no room for them beside a question. */
+  const arrivals = $derived(officer !== null && prompt === name ? replyArrivals(page.view) : []);
 
   /** The player is on the guided night, or at their first fort in this role. */
   const isNewToRole = untrack(() => desk.room?.view?.campaign?.newToRole === true);
@@ -324,7 +331,10 @@
           </span>
         {:else}
           <!-- Only the prompt names the fort and its move, so news and advice never replace it. -->
-          <span>{prompt}</span>
+          <span class="asked">
+            {prompt}
+            {#if arrivals.length > 0}<Replies {arrivals} n={page.ballot?.n ?? 0} quorum={quorumOf(armies)} />{/if}
+          </span>
           {#if !isDawn}{@render remark()}{/if}
         {/if}
       </span>
@@ -394,6 +404,14 @@
   .line {
     display: grid;
     align-content: center;
+  }
+  .asked {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+  }
+  .asked > :global(.replies) {
+    flex: 1 1 0;
   }
   /* Always leave room for a remark, so that the letters waiting on the desk's edge don't move. */
   .steady {

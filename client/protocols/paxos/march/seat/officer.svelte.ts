@@ -18,7 +18,7 @@ import { letterLabel } from '../../words/letters.ts';
 import { OpenOfficerStep, type OfficerStep } from './open-step.svelte.ts';
 import { fortName } from '../../words/forts.ts';
 import type { MarchDeskState } from './at-desk.svelte.ts';
-import { fortStageAt, type FortStage } from './reading.ts';
+import { deskStageAt, fortStageAt, type FortStage } from './reading.ts';
 import { sentences } from '#client/ui/words/text.ts';
 
 /** The forts that one prepare may cover, besides the open one. */
@@ -43,7 +43,7 @@ export class MarchOfficer {
   /** The recipients of the next prepare. */
   #to = $state.raw<readonly Acceptor[]>([]);
 
-  readonly stage = $derived.by(() => fortStageAt(this.#at.play.view, this.#page, this.#at.now));
+  readonly stage = $derived.by(() => deskStageAt(this.#at.play.view, this.#page, this.#at.now));
   readonly due = $derived(DUE[this.stage]);
   readonly home = $derived.by(() => messengersHome(this.#at.play.view, this.#at.now));
 

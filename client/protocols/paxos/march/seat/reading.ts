@@ -49,12 +49,20 @@ export function fortStageAt(view: MarchView, page: FortView, now: number): FortS
   return away.length > 0 ? 'wait' : 'silent';
 }
 
+/** The stage at the fort on the desk. The next step opens with the first yes, so the desk doesn't reveal whether there are enough. */
+export function deskStageAt(view: MarchView, page: FortView, now: number): FortStage {
+  const stage = fortStageAt(view, page, now);
+  const isProposed = Boolean(page.ballot?.value);
+  if (stage !== 'wait' || whoSaid(page, isProposed ? 'accepted' : 'promise').length === 0) return stage;
+  return isProposed ? 'attack' : 'propose';
+}
+
 /** How long a signal stays on the road, in milliseconds. */
 const SPEECH_MS = 20_000;
 
 type Face = Pick<FortTile, 'note' | 'icon'> & { readonly ready: boolean; readonly label?: string };
 
-function faceOf(view: MarchView, page: FortView, holder: Seat | null, now: number): Face {
+function faceOf(view: MarchView, page: FortView, holder: Seat | null, now: number, isOpen: boolean): Face {
   const { seat, pending } = view;
   if (isAcceptor(seat)) {
     const count = pending.filter((one) => one.fort === page.fort && !isVanguards(one.letter.id)).length;
@@ -65,6 +73,8 @@ function faceOf(view: MarchView, page: FortView, holder: Seat | null, now: numbe
   const stage = fortStageAt(view, page, now);
   if (stage === 'ask')
     return { note: holder === null ? m.march_tile_race() : holder === seat ? m.march_tile_yours() : '', ready: false };
+  // The road says which other forts need the officer. At the open one, they read the replies themselves.
+  if (isOpen && stage !== 'refused' && stage !== 'silent') return { note: '', ready: false };
   const notes = {
     propose: m.march_tile_propose,
     attack: m.march_tile_attack,
@@ -101,6 +111,7 @@ export function nextFort(view: MarchView, now: number): number {
   return (first ?? firstOpenFort(view))?.fort ?? view.pages.length;
 }
 
+/** Empty if the replies, which the desk draws, are all that there is to say. */
 export function promptAt({ header }: MarchView, page: FortView, stage: FortStage, step: OfficerStep): string {
   const { ballot, view } = page;
   const need = quorumOf(view.header.armies);
@@ -110,11 +121,7 @@ export function promptAt({ header }: MarchView, page: FortView, stage: FortStage
   if (stage === 'refused') return m.march_prompt_refused();
   if (stage === 'silent') return m.march_prompt_silent();
   if (step === 'attack' && ballot.value === null) return m.march_prompt_shortcut({ need });
-  if (stage === 'propose' || stage === 'attack')
-    return stage === 'propose' ? m.march_prompt_propose() : m.march_prompt_attack();
-  return ballot.value === null
-    ? m.march_prompt_promises({ have: whoSaid(page, 'promise').length, need })
-    : m.march_prompt_acceptances({ have: whoSaid(page, 'accepted').length, need });
+  return stage === 'wait' ? m.march_tile_waiting() : '';
 }
 
 /** The fort that a letter is about, or how many forts a long letter covers. */
@@ -139,13 +146,19 @@ export function walkersOf(view: MarchView, now: number, since: number): readonly
   return [{ key: reply.id, seat: reply.to, way: view.horseAt - HORSE_REST_MS === view.lastSentAt ? 'horse' : 'out' }];
 }
 
-export function tilesOf(view: MarchView, now: number, { label }: Cast, standIn: StandInNamer): readonly FortTile[] {
+export function tilesOf(
+  view: MarchView,
+  now: number,
+  { label }: Cast,
+  standIn: StandInNamer,
+  open: number,
+): readonly FortTile[] {
   return view.pages.map((page) => {
     const { fort, order, signal } = page;
     const name = fortName(view.header.march, fort);
     if (order !== null) return fallenTile(name, order, standIn(order.by, order.at) ?? label(order.by));
     const holder = signal?.say === 'mine' ? signal.by : fortOwner(view.header, fort);
-    const face = faceOf(view, page, holder, now);
+    const face = faceOf(view, page, holder, now, fort === open);
     const said =
       signal && (signal.say === 'mine' && signal.by !== view.seat ? m.march_say_claimed() : signalWords(signal.say));
     const speech = said && now - signal.at < SPEECH_MS ? said : undefined;

@@ -212,7 +212,7 @@ describe('an officer', () => {
     expect(screen.queryAllByRole('button', { pressed: true })).toEqual([]);
     cleanup();
     await crossing(battle('P1')).sit();
-    expect(prompt()).toContain('have promised');
+    expect(prompt()).toBe('');
   });
 
   test('isn’t asked which time is safe before a majority has promised, and gets the “Suppose” prompt after', async () => {
@@ -220,7 +220,7 @@ describe('an officer', () => {
     await game.answer('A1').by('P3', prepare(3)).answer('A1').sit();
     await tap('Suppose that general 2 accepted #1');
     expect(round(1)).toContain(m.round_would_be({ value: '06:00' }));
-    expect(prompt()).toContain('has promised');
+    expect(prompt()).toBe('');
     await pass(game.answer('A2'), 0);
     expect(prompt()).toBe(m.desk_suppose_lead({ n: 1 }));
   });

@@ -43,7 +43,7 @@ const STATE = {
   defersOrder: false,
 };
 
-/** `line` is the desk's own, and `aside` takes its place. `taps` has the moves of each stamp that sends any. */
+/** `line` is the desk's own, and `aside` takes its place. `stamps` leaves out Wait, and `taps` has the moves of each. */
 function deskAt(view, { hasCoachChanged = false, ...state } = {}) {
   const prompt = deskPromptOf({ ...STATE, view, ...state });
   const letter = prompt.isUrgent ? null : (unansweredRequests(view)[0] ?? null);
@@ -54,7 +54,9 @@ function deskAt(view, { hasCoachChanged = false, ...state } = {}) {
   const sender = { paused: false, submit: (...moves) => taps.push(moves) };
   const orders = prompt.offersOrders ? orderOffers(prompt, null, sender) : asides.answers;
   const replies = letter === null ? orders : replyOffers(view, letter, null, sender);
-  const offers = isAcceptor(view.seat) ? replies : asides.officersOffers(null, sender);
+  const offers = (isAcceptor(view.seat) ? replies : asides.officersOffers(null, sender)).filter(
+    ({ key }) => key !== 'wait',
+  );
   for (const { onpress } of offers) onpress();
   localStorage.clear();
   const hints = deskNextStep(prompt, letter).help ?? [];
@@ -88,15 +90,13 @@ test('a match in which the referee warns again opens with a prompt that says why
 });
 
 describe('an officer’s prompts and move buttons', () => {
-  test('the prompt explains what a promise is, summarises the replies, and names the generals who haven’t replied', () => {
+  test('the prompt explains what a promise is, leaves the replies to their drawing, and names the generals who haven’t replied', () => {
     const game = asking(battle('P1'));
     expect(desk(game)).toMatchObject({ line: m.desk_round_promise(), stamps: [] });
-    expect(desk(game.answer('A1')).line).toBe(
-      'A1 has promised, and has accepted no time yet. You need any two, and can wait.',
-    );
+    expect(desk(game.answer('A1')).line).toBe('');
     expect(desk(game.answer('A2').by('P1', accept(1, '06:00'))).line).toBe(m.desk_crossing());
     expect(desk(game, TIMED_OUT).line).toBe(m.desk_silent({ who: 'A1, A2 and A3' }));
-    expect(desk(game.answer('A1', 'A2')).line).toBe('A1 and A2 have accepted.');
+    expect(desk(game.answer('A1', 'A2')).line).toBe('');
   });
 
   test.each([
@@ -110,42 +110,18 @@ describe('an officer’s prompts and move buttons', () => {
     }
   });
 
-  test('waiting for a third reply brings a note that two are enough, but only in a coached, ungraded game', () => {
-    const answerTo = (told, state?) => desk(promised(battle('P1', told)), state).answer;
-    const waiting = m.desk_waiting({ who: 'A3' });
-    expect([answerTo({}), answerTo(UNCOACHED), answerTo({}, { isMarked: true })]).toEqual([
-      m.desk_enough({ quorum: 2, armies: 3 }),
-      waiting,
-      waiting,
-    ]);
-  });
-
-  test('the prompt lists the reported times, after one reply or two, without saying which to propose', () => {
-    const one = desk(chosen(battle('P2')).by('P2', prepare(2)).answer('A1'));
-    expect([one.line, one.aside]).toEqual([
-      'A1 has promised, and reports accepting 06:00 earlier. You need any two, and can wait.',
-      undefined,
-    ]);
+  test('every reported time is offered, and supposing is suggested only once a majority has promised', () => {
+    expect(desk(chosen(battle('P2')).by('P2', prepare(2)).answer('A1')).aside).toBeUndefined();
     expect(desk(crossing(battle('P1')))).toMatchObject({
-      line: 'Two generals have promised. A1 reports 06:00. A2 reports 07:00. You need any two, and can wait.',
       aside: m.desk_suppose_lead({ n: 2 }),
       stamps: ['Propose 06:00', 'Propose 07:00'],
     });
   });
 
-  test('the prompt names only those who reported a time, if another promise was empty', () => {
-    const game = promised(battle('P2', UNCOACHED)).by('P1', accept(1, '06:00'));
-    game.answer('A1', 'A2').by('P2', prepare(2)).wait();
-    const [, request] = unansweredRequests(game.views.A3).filter(({ kind }) => kind === 'prepare');
-    game.by('A3', correctAnswerTo(game.views.A3, request));
-    expect(desk(game.answer('A1')).line).toBe('Two generals have promised. A1 reports 06:00. You can wait for more.');
-    expect(desk(game.answer('A2')).line).toBe('Three generals have promised. A1 and A2 report 06:00.');
-  });
-
   test('the prompt says that matching reports prove a time chosen only in a coached, ungraded game', () => {
     const proof = { line: m.desk_how_proof(), stamps: ['Attack at 06:00'] };
     const plain = {
-      line: 'A1 and A2 have promised, and report 06:00. You can wait for more.',
+      line: '',
       stamps: ['Attack at 06:00', 'Propose 06:00', 'Propose 07:00'],
     };
     expect(desk(afterChoice(battle('P2')))).toMatchObject(proof);
@@ -168,22 +144,14 @@ describe('an officer’s prompts and move buttons', () => {
     expect(desk(game, { isMarked: true }).stamps).toEqual(['Announce 06:00']);
   });
 
-  test.each([
-    ['promise', asking, prepare(4), m.desk_promised_late],
-    ['acceptance', proposing, accept(4, '06:00'), m.desk_accepted_late],
-  ])('a %s for an older round is described as late, and not as proof of anything', (_, begin, next, words) => {
-    const game = begin(battle('P1')).wait().reply('A1').by('P1', next).wait();
-    expect(desk(game).line).toBe(words({ who: 'A1', n: 1 }));
-  });
-
   test('after a proposal under an old number, the next proposal offered uses the newer number', () => {
     const game = promised(battle('P1')).by('P1', prepare(4)).wait().by('P1', accept(1, '06:00')).answer('A1', 'A2');
     expect(desk(game).taps).toEqual([[accept(4, '06:00')]]);
   });
 
-  test('after a refusal the prompt says to back off, and names who refused if the officer proposes anyway', () => {
+  test('after a refusal the prompt names who refused, and a new round is offered only after a while', () => {
     const game = battle('P1').by('P2', prepare(2)).answer('A1', 'A2').by('P1', prepare(1)).answer('A1', 'A2');
-    expect(desk(game)).toMatchObject({ line: m.desk_how_back_off(), stamps: [] });
+    expect(desk(game)).toMatchObject({ line: m.desk_refused({ who: 'A1 and A2' }), stamps: [] });
     expect(desk(game.by('P1', accept(1, '06:00')), TIMED_OUT)).toMatchObject({
       line: m.desk_refused({ who: 'A1 and A2' }),
       stamps: ['Ask again with #4'],
@@ -336,7 +304,7 @@ describe.each(['guided', 'coached', 'exam'])('in random battles at the %s level'
         for (const words of [line, aside ?? line, answer ?? line, ...hints, ...warnings]) said.add(words);
       }
     expect(said.size).toBeGreaterThan(40);
-    expect([...said].filter((words) => words.split(/\s/).length > 25 || /^$|^ | [ .]/.test(words))).toEqual([]);
+    expect([...said].filter((words) => words.split(/\s/).length > 25 || /^ | [ .]/.test(words))).toEqual([]);
   });
 
   test('a button for a correct move is offered whenever a move is due', () => {

@@ -48,9 +48,9 @@ test('the prompt keeps the fort’s status visible beside advice, a flood or new
   const night = new Night('storm', { header: { floods: [{ seat: 'A3', at: 9000, until: 20_000 }] } });
   const { wait } = sit(night, 'P1');
   await tap(/^Ask with/);
-  expect(prompt()).toMatch(/^Ash: waiting for promises, 0 of 2 While you wait/);
+  expect(prompt()).toMatch(/^Ash: letters out Meanwhile/);
   await wait(9000);
-  expect(prompt()).toMatch(/^Ash: waiting for promises, 0 of 2 .* through the flood/);
+  expect(prompt()).toMatch(/^Ash: letters out .* through the flood/);
   night.act('P2', { type: 'signal', fort: 2, say: 'mine' });
   await wait(3000);
   expect(prompt()).toMatch(/^Ash: .* about Birch/);
