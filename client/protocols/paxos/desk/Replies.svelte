@@ -33,8 +33,8 @@
 
 <span class={['replies', { many: arrivals.length > FEW }]}>
   {#each arrivals as { key, letter } (key)}
-    {const { icon, word } = KINDS[letter.kind]}
-    {const report = reportOf(letter)}
+    {const { icon, word } = $derived(KINDS[letter.kind])}
+    {const report = $derived(reportOf(letter))}
     <span class="hidden">{m.letter_arrived({ who: cast.label(letter.from), letter: letterWords(letter) })}</span>
     <span class={['slip', letter.kind]} aria-hidden="true">
       <span class="from"><Badge seat={letter.from} size="1.5em" /><Icon name={icon} /></span>
@@ -55,7 +55,7 @@
           <svg viewBox="0 0 20 20"><path d="M3 2.5h14v8c0 4-4 6.5-7 8c-3-1.5-7-4-7-8z" /></svg>
         {/each}
       </span>
-      {m.desk_needed_brief()}
+      {m.desk_majority()}
     </span>
   {/if}
 </span>
@@ -64,6 +64,8 @@
   .replies {
     display: flex;
     flex-wrap: wrap;
+    align-items: flex-end;
+    padding-top: 2px;
     gap: var(--s-1);
     font: 400 var(--text-1) / 1.15 var(--font-body);
   }

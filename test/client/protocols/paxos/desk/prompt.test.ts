@@ -11,7 +11,7 @@ import { hintWords } from '#client/ui/words/by-id.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { isAcceptor, seatsOf } from '#shared/engine/game/seats.ts';
-import { correctAnswerTo, generalBot, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import { generalBot, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
 import { adviceForOfficer, hintsOn, retryAt } from '#shared/protocols/paxos/play/help.ts';
 import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
@@ -43,7 +43,7 @@ const STATE = {
   defersOrder: false,
 };
 
-/** `line` is the desk's own, and `aside` takes its place. `stamps` leaves out Wait, and `taps` has the moves of each. */
+/** `line` is the desk's own, and `aside` takes its place. `stamps` has Wait only where it is an answer, and `taps` has the moves of each. */
 function deskAt(view, { hasCoachChanged = false, ...state } = {}) {
   const prompt = deskPromptOf({ ...STATE, view, ...state });
   const letter = prompt.isUrgent ? null : (unansweredRequests(view)[0] ?? null);
@@ -55,7 +55,7 @@ function deskAt(view, { hasCoachChanged = false, ...state } = {}) {
   const orders = prompt.offersOrders ? orderOffers(prompt, null, sender) : asides.answers;
   const replies = letter === null ? orders : replyOffers(view, letter, null, sender);
   const offers = (isAcceptor(view.seat) ? replies : asides.officersOffers(null, sender)).filter(
-    ({ key }) => key !== 'wait',
+    ({ key }) => key !== 'wait' || prompt.retry,
   );
   for (const { onpress } of offers) onpress();
   localStorage.clear();

@@ -118,25 +118,25 @@ test('against a friend, Resend and Ask again count down the seconds until they w
   expect([delays(), canTap(/^Resend/), canTap(/^Ask again/)]).toEqual([[], true, true]);
 });
 
-test.each(['retry', 'crossing'])(
-  'in the lesson %s, Wait lies beside every proposal, and no line advises it',
-  async (id) => {
-    const game = await soloLesson(id, 'P1');
-    let early = 0;
-    for (let step = 0; step < 12 && !game.view().ended; step += 1) {
-      early += Number(expectFairDesk());
-      const view = game.view();
-      const option = cuedQuestion(protocol, view)?.key;
-      const move = option === undefined ? promptedMove(view) : { type: 'choose', step: view.cue.step, option };
-      if (move === null) break;
-      await game.model().act(move);
-      await settled();
-      expectFairDesk();
-      await game.wait();
-    }
-    expect(early).toBeGreaterThan(0);
-  },
-);
+test.each([
+  ['crossing', 'P1'],
+  ['one-after-another', 'P2'],
+])('in the lesson %s, Wait lies beside every proposal, and no line advises it', async (id, seat) => {
+  const game = await soloLesson(id, seat);
+  let early = 0;
+  for (let step = 0; step < 12 && !game.view().ended; step += 1) {
+    early += Number(expectFairDesk());
+    const view = game.view();
+    const option = cuedQuestion(protocol, view)?.key;
+    const move = option === undefined ? promptedMove(view) : { type: 'choose', step: view.cue.step, option };
+    if (move === null) break;
+    await game.model().act(move);
+    await settled();
+    expectFairDesk();
+    await game.wait();
+  }
+  expect(early).toBeGreaterThan(0);
+});
 
 describe('on the march', () => {
   beforeEach(() => vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }));
@@ -165,7 +165,7 @@ describe('on the march', () => {
     await tap(/^Citadel/, 'Ask with #4');
     async function deskAfterReplyOf(general) {
       night.dutifully(general);
-      await wait(4000);
+      await wait(5000);
       return [prompt(), row(), control(/^Citadel/).outerHTML];
     }
     await wait(2000);
