@@ -92,12 +92,12 @@
     }
   }
   async function refreshStored(): Promise<void> {
-    const before = own;
+    const before = stored ?? [];
     await load();
     await refreshClassCopies();
     await load();
     // The classes' lists may still have a game that has been deleted.
-    if (own.length < before.length) await loadClasses();
+    if ((stored ?? []).length < before.length) await loadClasses();
   }
   void refreshStored();
   void loadClasses();
