@@ -24,7 +24,6 @@
 
 <script lang="ts">
   import { m } from '#messages';
-  import Fold from '../../ui/parts/Fold.svelte';
   import type { PlayerGame } from '../../ui/board/player-game.ts';
 
   /** The player's free-text notes. They are stored in this browser and never sent. */
@@ -33,15 +32,13 @@
   const key = $derived(`${INDEX}/${play.header.id}/${play.seat}`);
 </script>
 
-<Fold heading={m.table_notes()}>
-  <textarea
-    dir="auto"
-    class="code-text"
-    rows="4"
-    maxlength="8000"
-    aria-label={m.table_notes()}
-    placeholder={m.officer_notes_hint()}
-    value={notesAt(key)}
-    oninput={({ currentTarget }) => keepNotes(key, currentTarget.value)}
-  ></textarea>
-</Fold>
+<textarea
+  dir="auto"
+  class="code-text"
+  rows="4"
+  maxlength="8000"
+  aria-label={m.table_notes()}
+  placeholder={m.officer_notes_hint()}
+  value={notesAt(key)}
+  oninput={({ currentTarget }) => keepNotes(key, currentTarget.value)}
+></textarea>

@@ -10,6 +10,7 @@
 
 <script lang="ts" generics="L extends Letter, View extends PlayerView<L>, Command extends Move">
   import { untrack, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import type { Move } from '#shared/engine/game/commands.ts';
   import { modeOf } from '#shared/engine/game/mode.ts';
   import type { Letter } from '#shared/engine/game/message-log.ts';
@@ -21,6 +22,7 @@
   import { m } from '#messages';
   import Said from '../../ui/parts/Said.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
+  import Fold from '../../ui/parts/Fold.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import InstructorHint from '../../ui/parts/InstructorHint.svelte';
   import { useSentHint } from '../../ui/parts/sent-hint.ts';
@@ -28,9 +30,10 @@
   import type { Words } from '../../ui/words/protocol-words.ts';
   import Arrivals from './Arrivals.svelte';
   import { BRIEFING_MS } from './Briefing.svelte';
+  import { correspondenceOf } from './correspondence.ts';
+  import Correspondence from './Correspondence.svelte';
   import type { DeskProps } from './desk-props.ts';
   import type { Drawer } from './Drawers.svelte';
-  import History from './History.svelte';
   import type { Inbox } from './inbox.svelte.ts';
   import OwnNotes from './OwnNotes.svelte';
   import SeatScreen from './SeatScreen.svelte';
@@ -42,7 +45,7 @@
   import { nightBriefing } from '../../ui/words/nights.ts';
   import { sentenceGap, sentences } from '../../ui/words/text.ts';
 
-  /** A seat in a single game of any protocol, with its hints, its lesson and the history of its letters. */
+  /** A seat in a single game of any protocol, with its hints, its lesson and its letters. */
   interface Props {
     desk: DeskProps<View, Command>;
     submission: MoveSubmitter<View, Command>;
@@ -55,8 +58,11 @@
     pins?: ((from: Seat) => readonly PinnedCard[]) | undefined;
     table?: Snippet<[room: number, slack: number]> | undefined;
     scenery?: Snippet | undefined;
+    question?: Snippet | undefined;
     /** The desk's prompt. A hint replaces it, and a mishap or a lesson's story comes before it. */
     prompt: string;
+    /** Why the last move was right. It begins the prompt, and stays when a lesson's story goes on. */
+    praise?: string;
     /** A key that changes whenever the meaning of the controls does. */
     situation: string;
     help: StepwiseHelp | null;
@@ -64,11 +70,7 @@
     isHinting?: boolean;
     waits: boolean;
     job: string;
-    /** How many sent letters a raid has wiped from the player's memory. */
-    forgotten?: number;
-    /** `rules`: the seat's rules. `aside`: the part of them that stays in sight on a laptop. */
     rules: Snippet;
-    aside?: Snippet | undefined;
     /** Says why the rules are worth opening now. */
     news?: string | undefined;
     /** The moves that aren't on the desk. A move that sends nothing must call `close` to close the drawer. */
@@ -85,15 +87,15 @@
     pins,
     table,
     scenery,
+    question,
     prompt,
+    praise = '',
     situation,
     help,
     isHinting = $bindable(),
     waits,
     job,
-    forgotten = 0,
     rules,
-    aside = rules,
     news,
     more,
     children,
@@ -101,6 +103,7 @@
 
   const cast = useCast();
   const sentHint = useSentHint();
+  const laptop = new MediaQuery('(min-width: 62rem)');
 
   const { play, past = null, lesson = null, room = null, retry } = $derived(desk);
   const isLive = $derived(past === null && !play.view.ended);
@@ -152,12 +155,13 @@
   const mishap = $derived.by(() => {
     if (play.view.mishap !== 'raid') return play.view.mishap && m.table_rain();
     if (play.view.down) return m.table_raided();
-    // In a lesson the recovery message stays, because the raid is the point. Elsewhere, the next letter dismisses it.
-    return lesson === null && play.view.received.size > 0 ? null : m.table_recovered();
+    // In a lesson the recovery message stays, because the raid is the point. Elsewhere, a letter dismisses it, unless that
+    // letter lies open and speaks for itself.
+    return lesson === null && play.view.received.size > 0 && inbox.open === null ? null : m.table_recovered();
   });
   const narration = $derived(isLive ? play.view.narration : null);
   /** The prompt shown after a mishap or narration. Empty if a letter is open, because the letter asks its own question. */
-  const question = $derived(waits || inbox.open !== null ? '' : prompt);
+  const sequel = $derived(waits || inbox.open !== null ? '' : prompt);
 
   /** The last letter to each seat, until that seat has written again. Those sent before the page opened aren't shown. */
   const sentBefore = untrack(() => play.view.sent.length);
@@ -230,16 +234,18 @@
   const drawers = $derived<readonly Drawer[]>([
     ...(lesson === null ? [] : [{ name: m.table_goal(), icon: 'ask', content: lessonGoal } as const]),
     { name: m.lesson_rules(), icon: 'rules', content: rules, news },
-    { name: m.table_letters(), icon: 'letters', content: history },
+    laptop.current
+      ? { name: m.table_notes(), icon: 'notes', content: notes }
+      : { name: m.table_letters(), icon: 'letters', content: lettersAndNotes },
     { name: m.table_more(), icon: 'write', content: moves },
   ]);
 </script>
 
-{#snippet history()}
-  <div class="growing stack-3">
-    <OwnNotes {play} />
-    <History {play} {words} {forgotten} {opener} />
-  </div>
+{#snippet letters()}<Correspondence slips={correspondenceOf(play.view, words.face)} {opener} />{/snippet}
+{#snippet notes()}<OwnNotes {play} />{/snippet}
+{#snippet lettersAndNotes()}
+  <Fold heading={m.table_notes()}>{@render notes()}</Fold>
+  <div class="growing">{@render letters()}</div>
 {/snippet}
 {#snippet moves()}{@render more(() => void screen?.backToDesk())}{/snippet}
 {#snippet lessonGoal()}
@@ -272,7 +278,8 @@
   hint={shownHint}
   isClosed={!isLive}
   {drawers}
-  {aside}
+  {question}
+  {letters}
   {children}
   bind:this={screen}
 >
@@ -294,9 +301,10 @@
     {:else if inbox.open === null && inbox.waiting > 0 && waits}
       {m.desk_letter_waits()}
     {:else if narration !== null}
-      <span class="told">{mishap}{mishap && sentenceGap()}<Said text={narration} /></span>{sentenceGap()}{question}
+      {const lead = $derived(sentences([sequel === '' && praise, mishap]))}
+      <span class="told">{lead}{lead && sentenceGap()}<Said text={narration} /></span>{sentenceGap()}{sequel}
     {:else if mishap !== null}
-      {sentences([mishap, question])}
+      {sentences([mishap, sequel])}
     {:else if isBriefing}
       <span class="told">{nightBriefing(cast, nightNumberOf(play.header))}</span>{sentenceGap()}{inbox.open
         ? prompt

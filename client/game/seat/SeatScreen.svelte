@@ -12,6 +12,7 @@
   import { attachNoticeSlot } from '../../platform/browser/notice-place.svelte.ts';
   import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
+  import { provideViewer } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import Absences from './Absences.svelte';
   import type { DeskProps } from './desk-props.ts';
@@ -42,11 +43,12 @@
     /** Set if a phone has little room for the line, which is then smaller there. */
     isTight?: boolean;
     drawers: readonly Drawer[];
-    /** In order, these go above the board, in the valley, beside the line, and beside a laptop's board. */
+    /** In order, these go above the board, in the valley, above the line, beside it, and beside a laptop's board. */
     top: Snippet;
     scenery?: Snippet | undefined;
+    question?: Snippet | undefined;
     beside?: Snippet;
-    aside: Snippet;
+    letters: Snippet;
     children: Snippet;
   }
   let {
@@ -61,14 +63,16 @@
     drawers,
     top,
     scenery,
+    question,
     beside,
-    aside,
+    letters,
     children,
     ...board
   }: Props = $props();
 
   const uid = $props.id();
   const laptop = new MediaQuery('(min-width: 62rem)');
+  provideViewer(() => desk.play.seat);
 
   const { play, past = null, room = null, isMirror = false } = $derived(desk);
   /** True if the seat is embedded in another page, as in a replay or the instructor's mirror. */
@@ -177,6 +181,7 @@
     </FogBoard>
   </div>
   <section class="desk" aria-labelledby="{uid}-prompt">
+    {#if !isClosed && !isInset}<div inert={desk.paused}>{@render question?.()}</div>{/if}
     <div class={['prompt row-2', { tight: isTight, hidden: past !== null && !isStopped }]}>
       <h2
         class={['no-outline capital', { hidden: isStopped }]}
@@ -229,8 +234,7 @@
   {/if}
   {#if grand}
     <div class="side">
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-      <aside class="stack-3" aria-label={m.table_overview()} tabindex="0">{@render aside()}</aside>
+      <aside>{@render letters()}</aside>
       <div class="notices" {@attach attachNoticeSlot}><Absences {desk} /></div>
     </div>
   {/if}
@@ -360,9 +364,7 @@
   }
   aside {
     flex: 1 1 0;
-    align-content: start;
-    padding: var(--s-3) var(--s-4);
-    overflow-y: auto;
+    min-height: 0;
   }
   .notices {
     --notice-inset: var(--s-3);

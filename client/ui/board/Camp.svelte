@@ -1,6 +1,15 @@
 <script lang="ts">
-  /** x, y: the foot of the flag. `edged`: a paper-coloured outline sets the camp off from the hatching and the night sky. */
-  let { army, x, y, edged = false }: { army: number; x: number; y: number; edged?: boolean } = $props();
+  interface Props {
+    army: number;
+    /** The foot of the flag. */
+    x: number;
+    y: number;
+    /** A paper-coloured outline sets the camp off from the hatching and the night sky. */
+    edged?: boolean;
+    /** The flag has the army's colour only along its edge, and no emblem. */
+    plain?: boolean;
+  }
+  let { army, x, y, edged = false, plain = false }: Props = $props();
 </script>
 
 <g class="a{army}" transform="translate({x} {y})">
@@ -10,8 +19,10 @@
   <path class="tent" d="M-41 0L-26 -18.7L-11 0ZM-70 10L-58 -5L-46 10Z" />
   <path class="door" d="M-26 -18.7L-29.3 0M-26 -18.7L-22.1 0M-58 -5L-60.6 10M-58 -5L-54.9 10" />
   <path class="pole" d="M0 0V-74.4" />
-  <path class="flag" d="M0 -69.6h48l-9.6 16.2l9.6 16.2h-48z" />
-  <svg class="device" x="7" y="-66" width="25" height="25"><use href="#emblem-{army}" /></svg>
+  <path class={['flag', { plain }]} d="M0 -69.6h48l-9.6 16.2l9.6 16.2h-48z" />
+  {#if !plain}
+    <svg class="device" x="7" y="-66" width="25" height="25"><use href="#emblem-{army}" /></svg>
+  {/if}
   <circle class="knob" cy="-75.6" r="2.6" />
 </g>
 
@@ -45,6 +56,11 @@
     stroke: var(--ink);
     stroke-width: 1;
     stroke-linejoin: round;
+  }
+  .plain {
+    fill: var(--slip);
+    stroke: currentColor;
+    stroke-width: 4;
   }
   .device {
     color: var(--on-army);

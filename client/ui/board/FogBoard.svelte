@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { armyOf, proposerOf, type Seat } from '#shared/engine/game/seats.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
   import { m } from '#messages';
   import { useCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
@@ -49,18 +49,18 @@
   /** On a large board, the red camp stands between two roads, clear of the letters and messengers on them. */
   const redAt = $derived(grand && !table && far.length % 2 === 1 ? 0.5 + 0.5 / Math.max(3, far.length) : 0.5);
 
-  /** A general with a column in the table still sits at their army's camp on the near edge. */
-  const home = $derived(far.includes(seat) ? proposerOf(armyOf(seat)) : seat);
+  /** A general who heads a column of the table is drawn only there, so the near edge has no camp. */
+  const near = $derived(far.includes(seat) ? [] : [seat]);
 
   /** Messengers that await a reply on the same road are queued, with the oldest deepest in the fog. */
   const letters = $derived(
-    walkers.map((one, i) => {
+    (near.length === 0 ? [] : walkers).map((one, i) => {
       const ahead = walkers.slice(0, i).filter((other) => other.seat === one.seat && other.way === 'errand').length;
       // Large letters hang over the far end of the road, and would hide what a messenger carries.
       const reach = grand && !partial && !table && one.carries !== undefined ? 0.52 : 0.78;
       return {
         ...one,
-        from: home,
+        from: seat,
         to: one.seat,
         progress: Math.max(0.1, reach - (one.way === 'errand' ? 0.24 * ahead : 0)),
       };
@@ -72,7 +72,7 @@
   {#each some as { key, ...card } (key)}<Card {...card} />{/each}
 {/snippet}
 
-<Board {far} near={[home]} you={seat} fog {down} {letters} {queue} {table} {grand} {redAt}>
+<Board {far} {near} you={seat} fog {down} {letters} {queue} {table} {grand} {redAt}>
   {#snippet ground(layout)}
     {#if cunning}<Pickets {layout} {redAt} />{/if}
   {/snippet}

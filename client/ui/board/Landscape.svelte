@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { m } from '#messages';
-  import { useCast } from '../parts/cast.ts';
+  import { useCast, useIsPlain } from '../parts/cast.ts';
   import Camp from './Camp.svelte';
   import Hill from './Hill.svelte';
   import { pineWoodPath, type Point } from './hill.ts';
@@ -31,6 +31,7 @@
 
   const uid = $props.id();
   const cast = useCast();
+  const isPlain = useIsPlain();
 
   // Separate derived values, so that the hills are redrawn only when their shape changes.
   const width = $derived(layout.width);
@@ -112,7 +113,7 @@
       {const { x, y } = $derived(gateOf(layout, seat))}
       {const [foot, size] = $derived(y > ridge ? [height - 18 * scale, 1.4] : [y - 13 * scale, 0.9])}
       <g transform="translate({x + 18 * scale} {foot}) scale({size * scale})">
-        <Camp army={cast.army(seat)} x={0} y={0} edged />
+        <Camp army={cast.army(seat)} x={0} y={0} edged plain={isPlain(seat)} />
       </g>
     {/each}
   {/if}

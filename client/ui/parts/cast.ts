@@ -1,7 +1,7 @@
 /** Lets components name seats as the game on screen does, without each being told its protocol and its players. */
 import { getContext, setContext } from 'svelte';
 import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
-import type { Seat } from '#shared/engine/game/seats.ts';
+import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
 import { offeredProtocols } from '../../protocol.ts';
 import { namedCast, type NamedCast, type Names } from '../words/named-cast.ts';
 
@@ -32,3 +32,18 @@ export function provideOwnSeat(seat: () => Seat | null): void {
 
 export const useOwnSeat = (): (() => Seat | null) =>
   getContext<(() => Seat | null) | undefined>(OWN_SEAT) ?? (() => null);
+
+const VIEWER = Symbol('the seat whose screen this is');
+
+export function provideViewer(seat: () => Seat): void {
+  setContext(VIEWER, seat);
+}
+
+/**
+ * Returns whether a seat is drawn without its army's emblem. An army's officer and general share one, so on a general's
+ * screen only generals wear it. Otherwise the general would take their own army's officer for themselves.
+ */
+export function useIsPlain(): (seat: Seat) => boolean {
+  const viewer = getContext<(() => Seat) | undefined>(VIEWER);
+  return (seat) => viewer !== undefined && isAcceptor(viewer()) && !isAcceptor(seat);
+}

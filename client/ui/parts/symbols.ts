@@ -18,6 +18,13 @@ function emblem(army: number): string {
   return symbol(`emblem-${army}`, 24, `<path d="${shape}" fill="currentColor"/>${number}`);
 }
 
+/** An officer's seal without the emblem: the army's number in a ring of its colour. */
+function plainSeal(army: number): string {
+  const ring = '<circle cx="12" cy="12" r="10.5" fill="var(--slip)" stroke="currentColor" stroke-width="2"/>';
+  const number = `<text class="emblem-number outside" x="12" y="17.5" font-size="16">${army}</text>`;
+  return symbol(`plain-seal-${army}`, 24, ring + number);
+}
+
 function icon([name, { line, solid, thick }]: readonly [string, IconDrawing]): string {
   const paths = [
     line === undefined ? '' : `<path d="${line}"/>`,
@@ -30,6 +37,7 @@ function icon([name, { line, solid, thick }]: readonly [string, IconDrawing]): s
 
 const ALL = [
   ...[0, ...armiesOf(MAX_ARMIES)].map(emblem),
+  ...armiesOf(MAX_ARMIES).map(plainSeal),
   symbol('seal', 48, `<path d="${SEAL}" fill="currentColor"/>`),
   symbol('shield', 48, '<path d="M4 1h40v26c0 9-9 16-20 20C13 43 4 36 4 27z" fill="currentColor"/>'),
   symbol('lozenge', 24, '<path d="M12 1.5L21 12l-9 10.5L3 12z" class="lozenge"/>'),

@@ -32,6 +32,8 @@ export interface PlayerView<L = Letter, H = PlayerHeader, N = object, C = Cue> {
   /** In order of first arrival. */
   readonly received: Map<string, Received<L>>;
   readonly sent: L[];
+  /** How many letters the player had sent at the time of their latest raid. Left out until the first. */
+  sentBeforeRaid?: number;
   /** Game time of this player's last letter; 0 before the first. */
   lastSentAt: number;
   /** The longest wait for a reply so far, in milliseconds of game time; 0 before the first. */
@@ -103,7 +105,7 @@ export function evolveBaseView(view: PlayerView, any: { readonly type: string; r
       if (event.world === true) view.mishap = 'rain';
       return;
     case 'crashed':
-      Object.assign(view, { down: true, mishap: 'raid', cue: null });
+      Object.assign(view, { down: true, mishap: 'raid', cue: null, sentBeforeRaid: view.sent.length });
       return view.received.clear();
     case 'recovered':
       view.down = false;

@@ -40,7 +40,7 @@ function isMove(event: GameEvent): event is MoveEvent {
 
 function testOf(view: PlayerView, move: PlayerCommand): TestedConcept | null {
   const { seat, duty, held, header, received, notebook, sentBeforeRaid } = view;
-  const wasRaided = sentBeforeRaid !== null;
+  const wasRaided = sentBeforeRaid !== undefined;
   if (move.type === 'send') {
     if (isDecision(move.kind)) return { concept: 'recovery', routine: !wasRaided };
     return move.kind === 'ask' && isInDoubt(duty) ? { concept: 'doubt', routine: true } : null;

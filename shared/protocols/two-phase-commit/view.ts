@@ -10,13 +10,11 @@ import { dutyByNotebook, effectOf, newSeatState, noteEffect, noteLetter, noteRai
 export interface PlayerView<C = Cue> extends EngineView<Letter, PlayerHeader, Notebook, C>, SeatState {
   /** The game time at which the player last sent a letter unasked, or made its promise. Time-outs run from here. */
   waitingSince: number;
-  /** How many letters it had sent at the time of its latest raid. Null if it has never been raided. */
-  sentBeforeRaid: number | null;
 }
 
 export function newView(header: PlayerHeader, seat: Seat): PlayerView {
   const blank = blankView<Letter, PlayerHeader, Notebook, Cue>(header, seat, EMPTY_NOTEBOOK);
-  return { ...blank, ...newSeatState(seat), waitingSince: 0, sentBeforeRaid: null };
+  return { ...blank, ...newSeatState(seat), waitingSince: 0 };
 }
 
 export function viewEvent(view: PlayerView, event: PlayerEvent): void {
@@ -37,7 +35,6 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): void {
       break;
     case 'crashed':
       noteRaid(view);
-      view.sentBeforeRaid = view.sent.length;
       break;
     default:
   }

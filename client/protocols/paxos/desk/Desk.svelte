@@ -14,6 +14,7 @@
   import { DeskModel, type PaxosDeskProps } from './desk-model.svelte.ts';
   import DeskTable from './DeskTable.svelte';
   import GeneralHalf from './GeneralHalf.svelte';
+  import GeneralsQuestion from './GeneralsQuestion.svelte';
   import { DeskGuidance } from './guidance.svelte.ts';
   import { letterCardOf, lettersOf } from './letters.ts';
   import MoreMoves from './MoreMoves.svelte';
@@ -57,6 +58,7 @@
   table={isPaxos ? table : undefined}
   pins={isPaxos ? undefined : lastLetterFrom}
   prompt={cast.sentence(guidance.line)}
+  praise={isGeneral ? guidance.praise : ''}
   situation={model.situation}
   help={guidance.help}
   bind:isHinting
@@ -65,8 +67,10 @@
   news={desk.lesson ? newRulesWords(play.view) : undefined}
 >
   {#snippet scenery()}<BattleTitle {model} />{/snippet}
+  {#snippet question()}
+    {#if isGeneral}<GeneralsQuestion {model} />{/if}
+  {/snippet}
   {#snippet rules()}<RulesPanel {model} {guidance} />{/snippet}
-  {#snippet aside()}<RulesPanel {model} {guidance} isBrief />{/snippet}
   {#snippet more(close)}<MoreMoves {model} {close} />{/snippet}
   {#if pseudocode.shown && isPaxos && !model.isReplay && header.level !== 'exam'}
     <Later part={() => import('./PseudocodeLine.svelte')} quiet>

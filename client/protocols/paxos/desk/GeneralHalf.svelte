@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { Prediction } from '#shared/engine/room/events.ts';
   import type { Offer } from '#client/game/seat/offer.ts';
   import Stamps from '#client/game/seat/Stamps.svelte';
   import { m } from '#messages';
@@ -16,9 +15,7 @@
    */
   let { model, guidance }: { model: DeskModel; guidance: DeskGuidance } = $props();
 
-  let guess = $state.raw<Prediction | null>(null);
-
-  const { play, letter, step, retry, submission, asides, timeouts, isOneTap } = $derived(model);
+  const { play, letter, step, retry, submission, asides, questions, timeouts, isOneTap } = $derived(model);
   const { shown } = $derived(guidance);
   const offers = $derived(model.scriptedOffers(shown) ?? ownOffers());
 
@@ -38,18 +35,7 @@
 
 {#snippet betweenLetters()}
   <Announcement {play}>
-    {#if asides.answers.length > 0}
-      <!-- The answers lie where the next letter will, so that its stamps never take their place. -->
-      <div class="quiz"><Stamps label={guidance.line} offers={asides.answers} firstKey={7} /></div>
-    {:else}
-      <Tray
-        room={model.props.room ?? null}
-        value={asides.guessable}
-        quietSeconds={timeouts.quietSeconds}
-        raidSeconds={timeouts.raidSeconds}
-        bind:sent={guess}
-      />
-    {/if}
+    <Tray guess={questions.guess} quietSeconds={timeouts.quietSeconds} raidSeconds={timeouts.raidSeconds} />
   </Announcement>
 {/snippet}
 
@@ -67,14 +53,3 @@
   children={stamps}
 />
 {#if letter !== null && !isOneTap && offers.length > 0}{@render stamps()}{/if}
-
-<style>
-  .quiz,
-  .quiz > :global(div) {
-    display: grid;
-  }
-  .quiz :global(button.stamp) {
-    flex-basis: 40%;
-    min-height: var(--touch);
-  }
-</style>

@@ -54,11 +54,7 @@
   import { officerStepsOf } from './officer.ts';
 
   /** The three rules of a role. With help on, it highlights the rule that a warning is about, or else an officer's current step. */
-  let {
-    prompt,
-    warned,
-    explains = false,
-  }: { prompt: DeskPrompt; warned: string | undefined; explains?: boolean } = $props();
+  let { prompt, warned }: { prompt: DeskPrompt; warned: string | undefined } = $props();
 
   const { view, detail } = $derived(prompt);
   const rules = $derived(isAcceptor(view.seat) ? GENERALS : OFFICERS);
@@ -74,7 +70,7 @@
   {#each rules as { id, words, reason }, i (id)}
     <li aria-current={i === lit ? 'step' : undefined}>
       {words({ quorum: quorumOf(view.header.armies) })}
-      {#if explains}<p class="small muted">{ruleWords(reason, 'why')}</p>{/if}
+      <p class="small muted">{ruleWords(reason, 'why')}</p>
     </li>
   {/each}
 </ol>

@@ -10,29 +10,20 @@
   import Rules from './Rules.svelte';
 
   /** The drawer of rules: the seat's own, the switch for the pseudocode, and the glossary. */
-  interface Props {
-    model: DeskModel;
-    guidance: DeskGuidance;
-    /** Shows only the rules, without their reasons, as they stand beside a laptop's board. */
-    isBrief?: boolean;
-  }
-  let { model, guidance, isBrief = false }: Props = $props();
+  let { model, guidance }: { model: DeskModel; guidance: DeskGuidance } = $props();
 
   const { play, isPaxos } = $derived(model);
 </script>
 
-{#if isBrief}<h2 class="heading-4">{m.desk_rules()}</h2>{/if}
 {#if model.props.lesson || !isPaxos}
   <RuleCard {play} />
 {:else}
-  <Rules prompt={model.prompt} warned={model.submission.objection?.rule} explains={!isBrief} />
+  <Rules prompt={model.prompt} warned={model.submission.objection?.rule} />
 {/if}
-{#if !isBrief}
-  {#if guidance.isCoachable}<p class="muted">{coachWords(play.header)}</p>{/if}
-  {#if play.header.level !== 'exam' && isPaxos}
-    <label class="option tap-line">
-      <input class="small-tick-box" type="checkbox" bind:checked={pseudocode.shown} />{m.line_show()}
-    </label>
-  {/if}
-  <Fold heading={m.glossary_title()}><GlossaryTable /></Fold>
+{#if guidance.isCoachable}<p class="muted">{coachWords(play.header)}</p>{/if}
+{#if play.header.level !== 'exam' && isPaxos}
+  <label class="option tap-line">
+    <input class="small-tick-box" type="checkbox" bind:checked={pseudocode.shown} />{m.line_show()}
+  </label>
 {/if}
+<Fold heading={m.glossary_title()}><GlossaryTable /></Fold>

@@ -1,4 +1,4 @@
-/** Desk actions that send nothing: exploring "what if" in the table, unfolding the numbers, and answering the general's quiz. */
+/** Desk actions that send nothing: exploring "what if" in the table, and unfolding the numbers. */
 import { SvelteSet } from 'svelte/reactivity';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import { isContested } from '#shared/engine/game/mode.ts';
@@ -9,29 +9,16 @@ import { m } from '#messages';
 import type { CellAction } from '../boards/RoundCell.svelte';
 import { hasSeenIdea, markIdeaSeen } from '../experience.ts';
 import type { DeskPrompt } from './prompt.ts';
-import { openQuestion } from './general.ts';
 import { hasMajority, stepOffers, officerStepsOf } from './officer.ts';
 import type { MoveSender } from './offers.ts';
-
-const ANSWERS = [
-  ['yes', m.desk_quiz_yes, m.desk_quiz_not_yes],
-  ['no', m.desk_quiz_no, m.desk_quiz_not_no],
-  ['unknown', m.desk_quiz_unknown, m.desk_quiz_right],
-] as const;
-
-/** If a letter covers a comment within this many milliseconds, the comment is shown again after the reply. */
-const READING_MS = 8000;
 
 export class LocalDeskActions {
   taps = $state(0);
   readonly #prompt: () => DeskPrompt;
   readonly #supposed = new SvelteSet<string>();
   #hasSupposed = $state(hasSeenIdea('supposing'));
-  #hasAnswered = $state(hasSeenIdea('question'));
   /** When the officer unfolded the numbers. They fold again at the player's next event or timeout. */
   #unfoldedAt = $state<string | null>(null);
-
-  #comment = $state.raw<{ words: () => string; at: number } | null>(null);
 
   readonly table = $derived.by(() => playerTable(this.#prompt().view, this.#prompt().detail, this.#supposed));
 
@@ -55,10 +42,6 @@ export class LocalDeskActions {
     );
   });
 
-  readonly #question = $derived.by(() =>
-    this.#hasAnswered || !this.#isCoached ? null : openQuestion(this.#prompt().view),
-  );
-
   constructor(prompt: () => DeskPrompt) {
     this.#prompt = prompt;
   }
@@ -66,8 +49,6 @@ export class LocalDeskActions {
   /** Text that overrides the desk's usual line, if any. */
   line(hasLetter: boolean): string | undefined {
     if (hasLetter) return undefined;
-    if (this.#comment !== null && this.#prompt().view.knowledge.told.size === 0) return this.#comment.words();
-    if (this.#question !== null) return m.desk_quiz(this.#question);
     const verdicts = this.table.map(({ verdict }) => verdict);
     if (this.#mayChoose && verdicts.includes('would-be')) return m.desk_suppose_safe();
     const ruledOut = this.table.findLast(({ verdict }) => verdict === 'ruled-out')?.value;
@@ -83,10 +64,9 @@ export class LocalDeskActions {
     return [...(promises.get(highest)?.values() ?? [])].some((report) => report?.n === n && report.value === value);
   }
 
-  /** Called after a move. Clears the supposed acceptances, and any comment that has had time to be read. */
+  /** Called after a move. Clears the supposed acceptances. */
   clear(): void {
     this.#supposed.clear();
-    if (performance.now() - (this.#comment?.at ?? 0) > READING_MS) this.#comment = null;
   }
 
   supposing(row: Row, cell: Cell): CellAction | undefined {
@@ -122,27 +102,6 @@ export class LocalDeskActions {
       // A retry always offers waiting, so that the stamp says nothing about the answer.
       ...(wait ? [{ key: 'wait', title: m.desk_wait_button(), onpress: wait }] : []),
     ];
-  }
-
-  /** The accepted time about which a general may guess. Null until the quiz on whether it is chosen is over. */
-  get guessable(): string | null {
-    const { notebook, order, down } = this.#prompt().view;
-    return this.#question === null && order === undefined && !down ? (notebook.accepted?.value ?? null) : null;
-  }
-
-  get answers(): readonly Offer[] {
-    return this.#question === null
-      ? []
-      : ANSWERS.map(([key, title, comment]) => ({
-          key,
-          title: title(),
-          onpress: () => {
-            this.#hasAnswered = true;
-            markIdeaSeen('question');
-            this.#comment = { words: comment, at: performance.now() };
-            this.taps += 1;
-          },
-        }));
   }
 
   #unfold(isUnfolded: boolean): void {

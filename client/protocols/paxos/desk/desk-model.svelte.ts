@@ -18,6 +18,7 @@ import type { PaxosSubmitter, PlayerGame } from '../player-game.ts';
 import { LocalDeskActions } from './asides.svelte.ts';
 import { dawnOffers, orderOffers } from './offers.ts';
 import { deskNextStep, deskPromptOf, isMarkedOn, type DeskPrompt } from './prompt.ts';
+import { GeneralsQuestions } from './questions.svelte.ts';
 import { DeskTimeouts } from './timeouts.svelte.ts';
 
 export type PaxosDeskProps = DeskProps<PlayerView, PlayerCommand>;
@@ -47,6 +48,7 @@ export class DeskModel {
   readonly submission: PaxosSubmitter;
   readonly timeouts: DeskTimeouts;
   readonly asides: LocalDeskActions = new LocalDeskActions(() => this.prompt);
+  readonly questions: GeneralsQuestions = new GeneralsQuestions(this);
 
   readonly #props: () => PaxosDeskProps;
   readonly #cast = useCast();

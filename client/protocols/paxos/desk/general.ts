@@ -119,15 +119,30 @@ export function rowStep(progress: Progress | null, step: Progress['current']): '
 }
 
 /** The accepted proposal, if the general can't know whether it is chosen. Null once something has settled that, and in a raid. */
-export function openQuestion({ notebook, knowledge, order, received, sent, ends, mishap }: PlayerView): Pair | null {
+export function openQuestion(view: PlayerView): Pair | null {
+  const { notebook, knowledge, order, sent, ends, mishap } = view;
   const { accepted } = notebook;
   if (accepted === null || order !== undefined || ends !== null || mishap !== null) return null;
-  // A higher proposal of another time settles the question. After replacing a lower one, the desk's line explains that instead.
-  const isOvertaken = [...received.values()].some(
-    ({ letter }) => letter.kind === 'accept' && letter.n >= accepted.n && letter.value !== accepted.value,
-  );
+  // After replacing a lower proposal, the desk's line explains that instead.
   const hasReplaced = sent.some((letter) => letter.kind === 'accepted' && letter.value !== accepted.value);
-  return isOvertaken || hasReplaced || knowledge.told.size + knowledge.known.size > 0 ? null : accepted;
+  return isOvertaken(view, accepted) || hasReplaced || knowledge.told.size + knowledge.known.size > 0 ? null : accepted;
+}
+
+/** Whether a higher proposal of another time has arrived, which shows that this one isn't chosen. */
+export const isOvertaken = ({ received }: PlayerView, { n, value }: Pair): boolean =>
+  [...received.values()].some(({ letter }) => letter.kind === 'accept' && letter.n >= n && letter.value !== value);
+
+/** An explanation counts as read once it has been on screen for this long. */
+export const READING_MS = 8000;
+
+/**
+ * Whether the general may still be reading about their last reply. If so, it stays on the line, and a letter speaks for
+ * itself. With a letter open, the answer is that of the moment at which it arrived, so the line changes only with a move.
+ */
+export function isReading({ received, sent, lastSentAt }: PlayerView, letter: Request | null, now: number): boolean {
+  const arrival = received.get(letter?.id ?? '');
+  if (arrival === undefined) return now < lastSentAt + READING_MS;
+  return arrival.after === sent.length && arrival.firstAt < lastSentAt + READING_MS;
 }
 
 /** After this long without a letter, a general may wonder whether the game is still running. */

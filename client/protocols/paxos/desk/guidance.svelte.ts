@@ -5,13 +5,14 @@ import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import type { RuleId } from '#shared/protocols/paxos/rules.ts';
 import type { StepwiseHelp } from '#client/game/seat/PlayerBoard.svelte';
 import { noteAnswerShown, wasRightFirstTry } from '#client/learning/lessons/choices.ts';
+import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
 import { sceneTitle } from '#client/ui/words/story.ts';
 import { noteCoach } from '../experience.ts';
 import { helpWords, whyRightWords } from '../lessons/decision-words.ts';
 import { lessonTaskWords, secretOrderWords } from '../lessons/next-step.ts';
 import { MasteryTracker } from '../lessons/practice.ts';
 import type { DeskModel } from './desk-model.svelte.ts';
-import { replyProgressOf } from './general.ts';
+import { isReading, replyProgressOf } from './general.ts';
 import { statusLineOf } from './line.ts';
 import { officerStepsOf } from './officer.ts';
 
@@ -21,6 +22,7 @@ export class DeskGuidance {
 
   readonly #model: DeskModel;
   readonly #practice: MasteryTracker;
+  readonly #clock: PolledValue;
   readonly #hasCoachChanged: boolean;
   /** The explanation of why the last decision was right. It is shown only while `#moment` is unchanged. */
   #praised = $state.raw<{ words: string; type: PlayerCommand['type']; moment: string } | null>(null);
@@ -33,6 +35,7 @@ export class DeskGuidance {
     const { play, props, isContested, isLive } = model;
     const { header } = play;
     this.#model = model;
+    this.#clock = new PolledValue(() => model.props.now());
     this.#practice = new MasteryTracker(play);
     this.isCoachable = isContested && (header.level === 'coached' || header.uncoached === true);
     this.#hasCoachChanged = isLive && this.isCoachable && !props.isMirror && noteCoach(header);
@@ -61,21 +64,28 @@ export class DeskGuidance {
     return this.#shownIn === `${situation} ${step.move?.type}` ? step.move : null;
   });
 
-  readonly #praise = $derived.by(() =>
+  readonly #isReading = $derived.by(() => {
+    const { play, letter, isGeneral, isLive } = this.#model;
+    return isGeneral && isLive && isReading(play.view, letter, this.#clock.now);
+  });
+
+  readonly praise = $derived.by(() =>
     this.#praised?.moment === this.#moment && !this.#model.isContested ? this.#praised.words : '',
   );
   readonly #isQuiet = $derived.by(() => this.#model.timeouts.quietSeconds !== null && this.#model.letter === null);
 
   readonly line = $derived.by(() => {
-    const { asides, prompt, letter } = this.#model;
+    const { asides, questions, prompt, letter } = this.#model;
     return (
+      questions.comment ??
       asides.line(letter !== null) ??
       statusLineOf(prompt, {
         letter,
         progress: this.progress,
-        praise: this.#praise,
+        praise: this.praise,
         hasCoachChanged: this.#hasCoachChanged,
         isQuiet: this.#isQuiet,
+        isReading: this.#isReading,
       })
     );
   });
@@ -113,9 +123,10 @@ export class DeskGuidance {
     this.#praised = { words, type: command.type, moment: this.#moment };
   }
 
-  /** Changes when a letter arrives, and when the desk asks for something else. */
+  /** Changes with a general's next move. For an officer, it also does when a letter arrives or the desk asks for something else. */
   get #moment(): string {
-    const { play, step } = this.#model;
+    const { play, step, isGeneral } = this.#model;
+    if (isGeneral) return [play.view.sent.length, play.view.order].join(' ');
     return [play.view.received.size, play.view.sent.length, step.waits ? '' : step.words].join(' ');
   }
 

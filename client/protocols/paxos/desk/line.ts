@@ -30,6 +30,8 @@ interface Focus {
   readonly hasCoachChanged?: boolean;
   /** A general has gone without a letter for a while. */
   readonly isQuiet?: boolean;
+  /** A general may still be reading about their last reply. */
+  readonly isReading?: boolean;
 }
 
 export function statusLineOf(prompt: DeskPrompt, focus: Focus): string {
@@ -40,7 +42,7 @@ export function statusLineOf(prompt: DeskPrompt, focus: Focus): string {
   if (isAcceptor(seat) && !isLed && focus.letter === null && order !== undefined) return orderWords(prompt);
   if (focus.hasCoachChanged && view.sent.length + view.knowledge.told.size === 0) return coachWords(header);
   if (focus.isQuiet) return isVersus(header) ? m.desk_quiet_versus() : m.desk_quiet();
-  if (isContested(header) && isAcceptor(seat)) return generalsLine(prompt, focus.letter);
+  if (isContested(header) && isAcceptor(seat)) return generalsLine(prompt, focus);
   const isAdvised = isLed || choosesStep || header.level === 'guided' || header.letters === 'announcements';
   if (isAdvised || isAcceptor(seat)) return lessonsLine(prompt, focus);
   return sentences([focus.praise, officersLine(prompt)]);
@@ -59,16 +61,18 @@ function retryLine(prompt: DeskPrompt, letter: Request | null): string {
 }
 
 /** What has just happened, and then what the lesson, the story or the guide asks for. */
-function lessonsLine(prompt: DeskPrompt, { letter, progress, praise }: Focus): string {
+function lessonsLine(prompt: DeskPrompt, { letter, progress, praise, isReading }: Focus): string {
   const { view, cast } = prompt;
   const { header, sent } = view;
   const { words, waits } = deskNextStep(prompt, letter);
+  const premise = header.story !== undefined && sent.length === 0 ? scenePremise(header.story) : '';
+  const story = narrationOf(view, cast) ?? premise;
   if (letter !== null) {
+    if (isReading && story !== '') return story;
     const how = view.narration === null ? progress?.words : undefined;
     return sentences([praise !== '' && m.right_last_reply({ why: praise }), how ?? words]);
   }
-  const premise = header.story !== undefined && sent.length === 0 ? scenePremise(header.story) : '';
-  const news = praise || (narrationOf(view, cast) ?? premise);
+  const news = praise || story;
   return sentences([news, askAgainWords(view), (!waits || news === '') && words]);
 }
 
@@ -84,14 +88,15 @@ export function standingOrderWords({ order }: PlayerView): string {
   return order === null ? m.order_standing_hold() : m.order_standing_attack({ value: order });
 }
 
-function generalsLine(prompt: DeskPrompt, letter: Request | null): string {
+function generalsLine(prompt: DeskPrompt, { letter, isReading }: Focus): string {
   const { view, cast, defersOrder } = prompt;
   const { header, sent, received, notebook, knowledge } = view;
+  const explanation = header.level === 'exam' && !header.uncoached ? '' : replyWords(prompt);
+  if (isReading && explanation !== '') return explanation;
   if (letter === null && knowledge.told.size > 0) return defersOrder ? m.desk_officer_orders() : m.desk_told();
   if (sent.length === 0)
     return isVersus(header) ? m.desk_job_versus() : m.desk_job_general({ quorum: quorumOf(header.armies) });
-  if (letter === null)
-    return (header.level === 'exam' && !header.uncoached ? '' : replyWords(prompt)) || m.lesson_wait_letters();
+  if (letter === null) return explanation || m.lesson_wait_letters();
   const who = cast.label(letter.from);
   const isUnasked =
     header.trick === 'capture' &&

@@ -2,7 +2,6 @@
 import { acceptorsOf, armyOf, isAcceptor } from '#shared/engine/game/seats.ts';
 import { modeOf } from '#shared/engine/game/mode.ts';
 import { firstKnownAt } from '#shared/protocols/paxos/knowledge.ts';
-import { unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
 import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import { m } from '#messages';
 import type { Cast } from '#client/ui/words/protocol-words.ts';
@@ -16,7 +15,7 @@ export function narrationOf(view: PlayerView, { label }: Pick<Cast, 'label'>): s
 
 function forGeneral(view: PlayerView, label: Cast['label']): string | null {
   const last = view.sent.at(-1);
-  if (last === undefined || last.kind === 'announce' || unansweredRequests(view).length > 0) return null;
+  if (last === undefined || last.kind === 'announce') return null;
   const about = { who: label(last.to), n: last.n };
   if (last.kind === 'reject') return m.told_refusal({ who: about.who, n: last.promised });
   if (last.kind !== 'promise') return m.told_acceptance(about);

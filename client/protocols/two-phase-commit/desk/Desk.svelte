@@ -186,7 +186,6 @@
   help={advice && { steps: [], show: () => (shownIn = situation) }}
   waits={play.view.down || (letter === null && task === null)}
   job={isGeneral ? m.tpc_class_now_general() : m.tpc_class_now_officer()}
-  forgotten={play.view.sentBeforeRaid ?? 0}
   {rules}
   more={freely}
 >

@@ -12,6 +12,8 @@
   import { m } from '#messages';
   import { useCast } from '#client/ui/parts/cast.ts';
   import Dialog from '#client/ui/parts/Dialog.svelte';
+  import { correspondenceOf } from '#client/game/seat/correspondence.ts';
+  import Correspondence from '#client/game/seat/Correspondence.svelte';
   import type { DeskProps } from '#client/game/seat/desk-props.ts';
   import { MoveDrafts } from '#client/game/seat/drafts.svelte.ts';
   import type { Drawer } from '#client/game/seat/Drawers.svelte';
@@ -41,6 +43,7 @@
   import Scenery from './Scenery.svelte';
   import SealedOrder from './SealedOrder.svelte';
   import Signals from './Signals.svelte';
+  import { slipFaceOf } from './slips.ts';
   import { standInNamer } from './stand-ins.ts';
   import { sentenceGap, sentences, uncapitalised } from '#client/ui/words/text.ts';
   import { isVanguards } from '#shared/protocols/paxos/forts.ts';
@@ -172,23 +175,31 @@
   /** The desk closes first, so that a late tap can't become a vote. */
   const isInCouncil = $derived(at.now >= (play.view.councilAt ?? Infinity) + ANNOUNCE_GRACE_MS);
   const briefing = $derived(nightBriefing(cast, nightNumber));
+  const opening = $derived.by(() => {
+    if (isFirstNight) return m.march_guide_first();
+    const tip = general === null ? undefined : GENERAL_OPENING_TIPS[march.night];
+    return tip?.() ?? (at.now < BRIEFING_MS ? briefing : null);
+  });
   const guide = $derived.by(() => {
-    const opening = general === null ? undefined : GENERAL_OPENING_TIPS[march.night];
-    if (!hasMoved && letter === null && opening) return opening();
-    if (!hasMoved && letter === null && (isFirstNight || at.now < BRIEFING_MS))
-      return isFirstNight ? m.march_guide_first() : briefing;
-    if (isClosed) return null;
-    return officer
-      ? coachOfficer(play.view, page, officer, isNew, cast)
-      : general && coachGeneral(play.view, page, general, isNew || isFirstOfKind, cast);
+    const advice = isClosed
+      ? null
+      : officer
+        ? coachOfficer(play.view, page, officer, isNew, cast)
+        : general && coachGeneral(play.view, page, general, isNew || isFirstOfKind, cast);
+    // The first letter doesn't cut the opening short.
+    const isOpening = !hasMoved && (letter === null || advice === null || at.now < BRIEFING_MS);
+    return (isOpening ? opening : null) ?? advice;
   });
 
-  /** Advice on the choice at hand comes before ordinary news. */
+  const isNewsFirst = $derived(
+    headline !== undefined && play.view.lastSentAt <= headline.at && headline.at < (general?.open?.at ?? 0),
+  );
+  /** Advice on the choice at hand comes before ordinary news, unless a general was reading that when the letter came. */
   const showsNews = $derived(
     guide === null ||
       headline?.cheer === 'star' ||
       headline?.isUrgent === true ||
-      (hasMoved && letter === null && officer?.stage !== 'propose'),
+      (hasMoved && (letter === null || isNewsFirst) && officer?.stage !== 'propose'),
   );
   const flooded = $derived(floodedGeneral(play.view, at.now));
 
@@ -240,8 +251,8 @@
 {#snippet accusation()}
   <Accusation {at} rule={sentences([m.march_accuse_vote(), m.march_accuse_words({ count: ARREST_PENALTY })])} />
 {/snippet}
-{#snippet newsList()}
-  <ul class="stack-1 small breaks">
+{#snippet newsDrawer()}
+  <ul class="growing stack-1 small breaks">
     {#each told.toReversed() as { at: time, words } (`${time} ${words}`)}
       <li>{cast.sentence(words)}</li>
     {:else}
@@ -249,7 +260,6 @@
     {/each}
   </ul>
 {/snippet}
-{#snippet newsDrawer()}<div class="growing">{@render newsList()}</div>{/snippet}
 {#snippet horse()}
   {#if general !== null}<Horse rest={general.rest} bind:isSaddled={general.isSaddled} />{/if}
 {/snippet}
@@ -332,10 +342,8 @@
     {#snippet beside()}
       {#if isWatched && !isFirstNight && !isClosed}<p class="watched small bold">{m.march_watched()}</p>{/if}
     {/snippet}
-    {#snippet aside()}
-      <p>{cast.job?.(play.seat)}</p>
-      <h2 class="heading-4">{m.march_news()}</h2>
-      {@render newsList()}
+    {#snippet letters()}
+      <Correspondence slips={correspondenceOf(play.view, (one) => slipFaceOf(play.view, one))} />
     {/snippet}
     {#if general !== null && letter !== null && isLong}
       {#key letter.id}
