@@ -66,7 +66,7 @@
           {:else}
             <Icon name="moon" />
           {/if}
-          {#if name}<bdi class="one-line">{name}</bdi>{/if}
+          {#if name}<bdi class={{ 'one-line': stranger === undefined }}>{name}</bdi>{/if}
         </div>
       </li>
     {/each}
@@ -123,10 +123,8 @@
   }
   .writing {
     position: relative;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    column-gap: var(--s-1);
+    display: grid;
+    min-width: 4.5rem;
     line-height: 1.15;
   }
   b {

@@ -61,7 +61,7 @@
     question?: Snippet | undefined;
     /** The desk's prompt. A hint replaces it, and a mishap or a lesson's story comes before it. */
     prompt: string;
-    /** Why the last move was right. It begins the prompt, and stays when a lesson's story goes on. */
+    /** Why the last move was right. If a lesson's story goes on, this stays before it, instead of the prompt after it. */
     praise?: string;
     /** A key that changes whenever the meaning of the controls does. */
     situation: string;
@@ -301,8 +301,10 @@
     {:else if inbox.open === null && inbox.waiting > 0 && waits}
       {m.desk_letter_waits()}
     {:else if narration !== null}
-      {const lead = $derived(sentences([sequel === '' && praise, mishap]))}
-      <span class="told">{lead}{lead && sentenceGap()}<Said text={narration} /></span>{sentenceGap()}{sequel}
+      {const lead = $derived(sentences([praise, mishap]))}
+      <span class="told">{lead}{lead && sentenceGap()}<Said text={narration} /></span>{sentenceGap()}{praise
+        ? ''
+        : sequel}
     {:else if mishap !== null}
       {sentences([mishap, sequel])}
     {:else if isBriefing}

@@ -80,7 +80,7 @@
   :global(.grand) :is(.letter, .old, .rival) {
     border-top: 4px solid var(--sender);
   }
-  :global(.grand) .letter {
+  :global(.grand) .letter:not(.open) {
     background: linear-gradient(to top left, var(--edge) 50%, transparent 50%) 100% 100% / 0.875rem 0.875rem no-repeat
       var(--slip);
   }

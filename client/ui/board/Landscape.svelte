@@ -38,8 +38,10 @@
   const height = $derived(layout.height);
   const farCamps = $derived(layout.far.length);
   const ridge = $derived(hillDepthOf(layout));
-  /** The number of near hills to draw: none if the table fills the valley. */
-  const nearCamps = $derived((layout.foot ?? 0) > height - 1.6 * ridge + 2 ? 0 : layout.near.length);
+  /** The number of near hills to draw: none if the table fills the valley, and otherwise one even without a camp. */
+  const nearCamps = $derived(
+    (layout.foot ?? 0) > height - 1.6 * ridge + 2 ? 0 : Math.max(layout.near.length, layout.gutter ? 1 : 0),
+  );
   const gutter = $derived(layout.gutter ?? 0);
   const floor = $derived(valleyFloorOf(layout));
   const isLabelled = $derived(layout.grand === true && height >= 280 && gutter === 0);

@@ -56,6 +56,9 @@ export const letters = (): readonly string[] =>
   [...document.querySelectorAll('.seat .face')]
     .map((card) => nameOf(card.querySelector('.hidden') ?? card))
     .filter((name) => /, from /.test(name));
+/** The letters beside a laptop's board, as a screen reader hears them. */
+export const correspondence = (): readonly string[] =>
+  [...document.querySelectorAll('.correspondence .writing')].map(({ textContent }) => plain(textContent));
 /** What the table says of a round. */
 export const round = (n: number): string => plain(document.querySelector(`.seat [data-round="${n}"]`)?.textContent);
 /** The controls that “Show me” points at, in the order of the page. */

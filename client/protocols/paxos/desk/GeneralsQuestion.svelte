@@ -55,6 +55,7 @@
   }
   b {
     font-family: var(--font-display);
+    font-size: calc(1em + 0.1875 * var(--grow));
   }
   button {
     min-width: var(--touch);

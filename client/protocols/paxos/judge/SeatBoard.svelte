@@ -7,11 +7,14 @@
   import { playerTable } from '#shared/protocols/paxos/table/seen.ts';
   import FogBoard from '#client/ui/board/FogBoard.svelte';
   import Notebook from '#client/ui/board/Notebook.svelte';
+  import { provideViewer } from '#client/ui/parts/cast.ts';
   import RoundTable from '../boards/RoundTable.svelte';
   import { notebookLines } from '../questions/picture.ts';
 
   /** A finished game as one seat had seen it after the event `until`: its table, and a general's notebook. */
   let { index, seat, until }: { index: SessionIndex; seat: Seat; until: number } = $props();
+
+  provideViewer(() => seat);
 
   const generals = $derived(acceptorsOf(index.header.armies));
   const log = $derived(perspectiveOf(index, seat));

@@ -61,7 +61,8 @@ describe.each(Object.entries(GAMES))('in %s', (_, open) => {
       const game = await open(seat);
       await vi.advanceTimersByTimeAsync(TICK_MS);
       const once = drawn();
-      expect(once).not.toContain(0);
+      // A general who heads a column has no roads.
+      expect(once[0]).toBeGreaterThan(0);
 
       await game.move();
       // The briefing goes, and each messenger arrives or becomes overdue.

@@ -8,6 +8,7 @@ import { accountOf } from '#shared/protocols/two-phase-commit/account.ts';
 import { judgeRecord } from '#shared/protocols/two-phase-commit/judge.ts';
 import {
   canTap,
+  correspondence,
   heard,
   letters,
   notebook,
@@ -87,8 +88,7 @@ describe('the officer', () => {
     await settled();
     expect(prompt()).toContain(m.tpc_prompt_tell());
     expect(page()).toContain(m.tpc_letters_burnt());
-    await tap('Letters');
-    expect([letters(), screen.getByRole('dialog').textContent]).toEqual([[], expect.not.stringContaining('yes')]);
+    expect([letters(), correspondence()]).toEqual([[], []]);
   });
 });
 

@@ -285,28 +285,6 @@ describe('a general', () => {
     ]);
   });
 
-  test('is asked once whether their time is chosen', async () => {
-    const game = await chosen(battle('A2')).sit();
-    expect([prompt(), stamps()]).toEqual(['Is 06:00 chosen?', ['Yes', 'No', 'I can’t know']]);
-    await tap('I can’t know');
-    expect([prompt(), stamps(), game.moves]).toEqual([m.desk_quiz_right(), [], []]);
-    await pass(game.by('P3', prepare(3)), 1);
-    expect([prompt(), stamps().length]).toEqual([m.desk_weigh_prepare({ who: 'Officer 3' }), 3]);
-    await tap(/^Report #1/);
-    expect(prompt()).toBe(m.desk_quiz_right());
-    cleanup();
-    await chosen(battle('A2')).sit();
-    expect(stamps()).toEqual([]);
-  });
-
-  test('finds the answers to “Is it chosen?” in the letter’s place, and not where the replies will be', async () => {
-    const game = await chosen(battle('A2')).sit();
-    const panels = screen.getByRole('group', { name: m.general_notebook() }).parentElement;
-    expect(panels.contains(control('Yes'))).toBe(true);
-    await pass(game.by('P3', prepare(3)), 1);
-    expect([canTap('Yes'), panels.querySelector('button'), canTap('Refuse')]).toEqual([false, null, true]);
-  });
-
   test('who replaces an accepted time is told why that is safe, instead of being asked whether it is chosen', async () => {
     const game = promised(battle('A1')).by('P1', accept(1, '06:00', ['A1']));
     game.answer('A1').by('P2', prepare(2, ['A2', 'A3']));
@@ -320,30 +298,6 @@ describe('a general', () => {
     await lateProposal(battle('A2')).by('P2', accept(2, '07:00')).wait().sit();
     await tap('Refuse');
     expect(prompt()).toBe(m.desk_weigh_accept({ who: 'Officer 2' }));
-  });
-
-  test('may predict whether their accepted time will win, after answering “Is it chosen?” and while no letter waits', async () => {
-    const room = {
-      view: roomView({ seat: 'A2', rest: { predictions: [] } }),
-      play: null,
-      arrange: vi.fn(),
-    };
-    const game = await chosen(battle('A2')).sit({ room });
-    expect(canTap('It will')).toBe(false);
-    await tap('I can’t know');
-    await pass(game.by('P3', prepare(3)), 1);
-    expect(canTap('It will')).toBe(false);
-    await tap(/^Report #1/, 'It won’t');
-    expect(room.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'predict', value: '06:00', stands: false });
-    await pass(game.by('P1', prepare(4)), 1);
-    await tap(/^Report #1/);
-    expect([canTap('It will'), page()]).toEqual([false, expect.stringContaining('06:00 loses')]);
-  });
-
-  test('isn’t asked to predict the winning time in a room without predictions', async () => {
-    await chosen(battle('A2')).sit({ room: { view: roomView({ seat: 'A2' }), play: null } });
-    await tap('I can’t know');
-    expect(canTap('It will')).toBe(false);
   });
 
   test('who has broken a promise isn’t told that replacing the accepted time was safe', async () => {

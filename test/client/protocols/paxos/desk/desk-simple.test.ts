@@ -34,7 +34,7 @@ describe('the move buttons in a lesson', () => {
     const game = await soloLesson('one-officer', 'P1');
     expect(stamps()).toEqual(['Ask with #1', 'Ask with #2', 'Ask with #3']);
     await moveOn(game, 2);
-    expect([stamps(), drawers()]).toEqual([['06:00 is chosen'], ['Goal', 'Rules', 'Letters', 'More']]);
+    expect([stamps(), drawers()]).toEqual([['06:00 is chosen'], ['Goal', 'Rules', 'Notes', 'More']]);
     cleanup();
     await moveOn(await soloLesson('vanished', 'P2'));
     expect(stamps()).toEqual(['Propose 06:00', 'Propose 07:00']);

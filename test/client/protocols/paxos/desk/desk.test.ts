@@ -94,11 +94,11 @@ describe('a general', () => {
     expect(game.moves).toHaveLength(1);
   });
 
-  test('can answer again from the history, which marks a copy', async () => {
+  test('can answer again from the letters beside the board, which mark a copy', async () => {
     const game = await paxos('A2').by('P1', prepare(1)).copy().wait(60_000).sit();
-    await tap(...promise(1), 'Letters');
+    await tap(...promise(1));
     expect(page()).toContain('from officer 1, arrived twice');
-    await tap('Reply to officer 1: prepare #1', 'Promise');
+    await tap(/^prepare #1 from officer 1.*Reply$/, 'Promise');
     expect(game.moves.map(({ entry }) => entry)).toEqual([{ promised: 1 }, {}]);
     expect(canTap('Promise')).toBe(false);
   });
@@ -383,8 +383,7 @@ describe('a player’s notes', () => {
   const notes = () => screen.getByLabelText<HTMLTextAreaElement>(m.table_notes(), { selector: 'textarea' });
   async function notesOf(id: string, seat = 'P1', text?: string): Promise<string> {
     await paxos(seat, { id }).sit();
-    await tap('Letters');
-    await tap(screen.getByRole('heading', { name: m.table_notes() }).parentElement);
+    await tap('Notes');
     if (text !== undefined) await fireEvent.input(notes(), { target: { value: text } });
     const { value } = notes();
     cleanup();

@@ -6,6 +6,7 @@ import { LocalDeskActions } from '#client/protocols/paxos/desk/asides.svelte.ts'
 import { replyOffers } from '#client/protocols/paxos/desk/general.ts';
 import { statusLineOf } from '#client/protocols/paxos/desk/line.ts';
 import { orderOffers } from '#client/protocols/paxos/desk/offers.ts';
+import { GeneralsQuestions } from '#client/protocols/paxos/desk/questions.svelte.ts';
 import { NO_LESSON } from '#client/protocols/paxos/lessons/lesson-context.svelte.ts';
 import { hintWords } from '#client/ui/words/by-id.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
@@ -49,16 +50,24 @@ function deskAt(view, { hasCoachChanged = false, ...state } = {}) {
   const letter = prompt.isUrgent ? null : (unansweredRequests(view)[0] ?? null);
   const asides = new LocalDeskActions(() => prompt);
   const line = statusLineOf(prompt, { letter, progress: null, praise: '', hasCoachChanged });
-  const aside = asides.line(false);
+  const questions = new GeneralsQuestions({ prompt, props: { now: () => view.at } });
+  const aside = questions.quiz === null ? asides.line(false) : m.desk_quiz(questions.quiz);
   const taps = [];
   const sender = { paused: false, submit: (...moves) => taps.push(moves) };
-  const orders = prompt.offersOrders ? orderOffers(prompt, null, sender) : asides.answers;
+  const orders = prompt.offersOrders ? orderOffers(prompt, null, sender) : questions.answers;
   const replies = letter === null ? orders : replyOffers(view, letter, null, sender);
   const offers = isAcceptor(view.seat) ? replies : asides.officersOffers(null, sender);
   for (const { onpress } of offers) onpress();
   localStorage.clear();
   const hints = deskNextStep(prompt, letter).help ?? [];
-  return { line, aside, hints, answer: asides.line(false), stamps: offers.map(({ title }) => title), taps };
+  return {
+    line,
+    aside,
+    hints,
+    answer: questions.comment ?? asides.line(false),
+    stamps: offers.map(({ title }) => title),
+    taps,
+  };
 }
 
 const desk = (game, state?) => deskAt(game.play.view, state);
