@@ -17,11 +17,12 @@ export function slipFaceOf(view: MarchView, letter: Letter | SignalLetter): Slip
   if (letter.kind === 'signal' || !isTonights) return null;
   const isWithVanguard = isVanguards(arrival === undefined && 're' in letter ? letter.re : letter.id);
   const stranger = isWithVanguard ? uncapitalised(m.march_vanguard()) : undefined;
+  const envelope = envelopeOf(letter);
   if (!('envelope' in letter) || letter.kind === 'announce')
     return { title: fortName(header.march, fortOfLetter(letter.id) ?? 0), detail: letterLabel(letter), stranger };
   // The first page of each kind stands for the others in its envelope.
   const pages = (arrival === undefined ? sent : [...received.values()].map((one) => one.letter)).filter(
-    (page) => envelopeOf(page) === envelopeOf(letter) && page.kind === letter.kind,
+    (page) => envelopeOf(page) === envelope && page.kind === letter.kind,
   );
   const detail = `${kindWords(letter.kind)} ${ballotLabel(letter.n)}`;
   return pages[0] === letter ? { title: m.march_forts({ count: pages.length }), detail, stranger } : null;

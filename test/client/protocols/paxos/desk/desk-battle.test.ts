@@ -3,7 +3,7 @@ import { cleanup, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { m } from '#messages';
 import { experienceIn } from '#client/protocols/paxos/experience.ts';
-import { canTap, control, page, prompt, round, settled, stamps, tap, warning } from '../../../support/desk.ts';
+import { canTap, page, prompt, round, settled, stamps, tap, warning } from '../../../support/desk.ts';
 import { builtIn } from '../../../support/lessons.ts';
 import { roomView } from '../../../support/rooms.ts';
 import {
