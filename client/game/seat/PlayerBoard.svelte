@@ -30,7 +30,6 @@
   import { BRIEFING_MS } from './Briefing.svelte';
   import type { DeskProps } from './desk-props.ts';
   import type { Drawer } from './Drawers.svelte';
-  import History from './History.svelte';
   import type { Inbox } from './inbox.svelte.ts';
   import OwnNotes from './OwnNotes.svelte';
   import SeatScreen from './SeatScreen.svelte';
@@ -41,8 +40,12 @@
   import { openGoalWords } from '../../ui/words/lessons.ts';
   import { nightBriefing } from '../../ui/words/nights.ts';
   import { sentenceGap, sentences } from '../../ui/words/text.ts';
+  import { MediaQuery } from 'svelte/reactivity';
+  import Fold from '../../ui/parts/Fold.svelte';
+  import { correspondenceOf } from './correspondence.ts';
+  import Correspondence from './Correspondence.svelte';
 
-  /** A seat in a single game of any protocol, with its hints, its lesson and the history of its letters. */
+  /** A seat in a single game of any protocol, with its hints, its lesson and its letters. */
   interface Props {
     desk: DeskProps<View, Command>;
     submission: MoveSubmitter<View, Command>;
@@ -55,10 +58,13 @@
     pins?: ((from: Seat) => readonly PinnedCard[]) | undefined;
     table?: Snippet<[room: number, slack: number]> | undefined;
     scenery?: Snippet | undefined;
+    question?: Snippet | undefined;
     /** The desk's prompt. A hint replaces it, and a mishap or a lesson's story comes before it. */
     prompt: string;
     /** What the line draws after its words. */
     drawing?: Snippet | undefined;
+    /** Why the last move was right. If a lesson's story goes on, this stays before it, instead of the prompt after it. */
+    praise?: string;
     /** A key that changes whenever the meaning of the controls does. */
     situation: string;
     help: StepwiseHelp | null;
@@ -66,11 +72,7 @@
     isHinting?: boolean;
     waits: boolean;
     job: string;
-    /** How many sent letters a raid has wiped from the player's memory. */
-    forgotten?: number;
-    /** `rules`: the seat's rules. `aside`: the part of them that stays in sight on a laptop. */
     rules: Snippet;
-    aside?: Snippet | undefined;
     /** Says why the rules are worth opening now. */
     news?: string | undefined;
     /** The moves that aren't on the desk. A move that sends nothing must call `close` to close the drawer. */
@@ -87,16 +89,16 @@
     pins,
     table,
     scenery,
+    question,
     prompt,
     drawing,
+    praise = '',
     situation,
     help,
     isHinting = $bindable(),
     waits,
     job,
-    forgotten = 0,
     rules,
-    aside = rules,
     news,
     more,
     children,
@@ -104,6 +106,7 @@
 
   const cast = useCast();
   const sentHint = useSentHint();
+  const laptop = new MediaQuery('(min-width: 62rem)');
 
   const { play, past = null, lesson = null, room = null, retry } = $derived(desk);
   const isLive = $derived(past === null && !play.view.ended);
@@ -155,12 +158,13 @@
   const mishap = $derived.by(() => {
     if (play.view.mishap !== 'raid') return play.view.mishap && m.table_rain();
     if (play.view.down) return m.table_raided();
-    // In a lesson the recovery message stays, because the raid is the point. Elsewhere, the next letter dismisses it.
-    return lesson === null && play.view.received.size > 0 ? null : m.table_recovered();
+    // In a lesson the recovery message stays, because the raid is the point. Elsewhere, a letter dismisses it, unless that
+    // letter lies open and speaks for itself.
+    return lesson === null && play.view.received.size > 0 && inbox.open === null ? null : m.table_recovered();
   });
   const narration = $derived(isLive ? play.view.narration : null);
   /** The prompt shown after a mishap or narration. Empty if a letter is open, because the letter asks its own question. */
-  const question = $derived(waits || inbox.open !== null ? '' : prompt);
+  const sequel = $derived(waits || inbox.open !== null ? '' : prompt);
 
   /** The last letter to each seat, until that seat has written again. Those sent before the page opened aren't shown. */
   const sentBefore = untrack(() => play.view.sent.length);
@@ -233,16 +237,18 @@
   const drawers = $derived<readonly Drawer[]>([
     ...(lesson === null ? [] : [{ name: m.table_goal(), icon: 'ask', content: lessonGoal } as const]),
     { name: m.lesson_rules(), icon: 'rules', content: rules, news },
-    { name: m.table_letters(), icon: 'letters', content: history },
+    laptop.current
+      ? { name: m.table_notes(), icon: 'notes', content: notes }
+      : { name: m.table_letters(), icon: 'letters', content: lettersAndNotes },
     { name: m.table_more(), icon: 'write', content: moves },
   ]);
 </script>
 
-{#snippet history()}
-  <div class="growing stack-3">
-    <OwnNotes {play} />
-    <History {play} {words} {forgotten} {opener} />
-  </div>
+{#snippet letters()}<Correspondence slips={correspondenceOf(play.view, words.face)} {opener} />{/snippet}
+{#snippet notes()}<OwnNotes {play} />{/snippet}
+{#snippet lettersAndNotes()}
+  <Fold heading={m.table_notes()}>{@render notes()}</Fold>
+  <div class="growing">{@render letters()}</div>
 {/snippet}
 {#snippet moves()}{@render more(() => void screen?.backToDesk())}{/snippet}
 {#snippet lessonGoal()}
@@ -275,7 +281,8 @@
   hint={shownHint}
   isClosed={!isLive}
   {drawers}
-  {aside}
+  {question}
+  {letters}
   {children}
   bind:this={screen}
 >
@@ -297,9 +304,12 @@
     {:else if inbox.open === null && inbox.waiting > 0 && waits}
       {m.desk_letter_waits()}
     {:else if narration !== null}
-      <span class="told">{mishap}{mishap && sentenceGap()}<Said text={narration} /></span>{sentenceGap()}{question}
+      {const lead = $derived(sentences([praise, mishap]))}
+      <span class="told">{lead}{lead && sentenceGap()}<Said text={narration} /></span>{sentenceGap()}{praise
+        ? ''
+        : sequel}
     {:else if mishap !== null}
-      {sentences([mishap, question])}
+      {sentences([mishap, sequel])}
     {:else if isBriefing}
       <span class="told">{nightBriefing(cast, nightNumberOf(play.header))}</span>{sentenceGap()}{inbox.open
         ? prompt

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { m } from '#messages';
-  import { useCast } from '../parts/cast.ts';
+  import { useCast, useIsPlain } from '../parts/cast.ts';
   import Camp from './Camp.svelte';
   import Hill from './Hill.svelte';
   import { pineWoodPath, type Point } from './hill.ts';
@@ -31,14 +31,17 @@
 
   const uid = $props.id();
   const cast = useCast();
+  const isPlain = useIsPlain();
 
   // Separate derived values, so that the hills are redrawn only when their shape changes.
   const width = $derived(layout.width);
   const height = $derived(layout.height);
   const farCamps = $derived(layout.far.length);
   const ridge = $derived(hillDepthOf(layout));
-  /** The number of near hills to draw: none if the table fills the valley. */
-  const nearCamps = $derived((layout.foot ?? 0) > height - 1.6 * ridge + 2 ? 0 : layout.near.length);
+  /** The number of near hills to draw: none if the table fills the valley, and otherwise one even without a camp. */
+  const nearCamps = $derived(
+    (layout.foot ?? 0) > height - 1.6 * ridge + 2 ? 0 : Math.max(layout.near.length, layout.gutter ? 1 : 0),
+  );
   const gutter = $derived(layout.gutter ?? 0);
   const floor = $derived(valleyFloorOf(layout));
   const isLabelled = $derived(layout.grand === true && height >= 280 && gutter === 0);
@@ -112,7 +115,7 @@
       {const { x, y } = $derived(gateOf(layout, seat))}
       {const [foot, size] = $derived(y > ridge ? [height - 18 * scale, 1.4] : [y - 13 * scale, 0.9])}
       <g transform="translate({x + 18 * scale} {foot}) scale({size * scale})">
-        <Camp army={cast.army(seat)} x={0} y={0} edged />
+        <Camp army={cast.army(seat)} x={0} y={0} edged plain={isPlain(seat)} />
       </g>
     {/each}
   {/if}

@@ -21,6 +21,7 @@
   import OfficerHalf from './OfficerHalf.svelte';
   import Replies from './Replies.svelte';
   import RulesPanel from './RulesPanel.svelte';
+  import GeneralsQuestion from './GeneralsQuestion.svelte';
 
   /** A seat in a game of Paxos: the frame that both roles share, around the officer's or the general's half. */
   const desk: PaxosDeskProps = $props();
@@ -73,6 +74,7 @@
   pins={isPaxos ? undefined : lastLetterFrom}
   prompt={cast.sentence(guidance.line)}
   drawing={isGeneral ? undefined : replies}
+  praise={isGeneral ? guidance.praise : ''}
   situation={model.situation}
   help={guidance.help}
   bind:isHinting
@@ -81,8 +83,10 @@
   news={desk.lesson ? newRulesWords(play.view) : undefined}
 >
   {#snippet scenery()}<BattleTitle {model} />{/snippet}
+  {#snippet question()}
+    {#if isGeneral}<GeneralsQuestion {model} />{/if}
+  {/snippet}
   {#snippet rules()}<RulesPanel {model} {guidance} />{/snippet}
-  {#snippet aside()}<RulesPanel {model} {guidance} isBrief />{/snippet}
   {#snippet more(close)}<MoreMoves {model} {close} />{/snippet}
   {#if pseudocode.shown && isPaxos && !model.isReplay && header.level !== 'exam'}
     <Later part={() => import('./PseudocodeLine.svelte')} quiet>
