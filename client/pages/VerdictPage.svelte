@@ -185,7 +185,8 @@
   {@render next()}
   {#if wasBattle && isOver}
     <div class="others">
-      <ReplayButton {model} {view} plain />
+      <!-- A set's result has a button for each of its battles. -->
+      {#if endedSet === null || match !== null || !showsTotal}<ReplayButton {model} {view} plain />{/if}
       <button class="button plain" aria-haspopup="dialog" onclick={() => (isChanging = true)}>{changeWords}</button>
     </div>
   {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import type { Setting } from '#shared/engine/game/header.ts';
   import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
   import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
@@ -13,7 +13,6 @@
   import GameBoard from '../../replay/viewer/GameBoard.svelte';
   import { replayPartOf, type SeatCard } from '../../replay/viewer/replay-part.ts';
   import type { GameSummary } from '../../replay/viewer/summary.ts';
-  import type { EndingBoardSnippet } from './GameEnding.svelte';
   import FilmFrame from './FilmFrame.svelte';
   import { filmFrameAt, pausedFrame, FILM_TICK_MS } from './timeline.ts';
 
@@ -28,8 +27,8 @@
     summary: GameSummary;
     /** How many milliseconds ago the film began for everyone else. */
     since?: number;
-    /** Takes the place of the usual board. */
-    board?: EndingBoardSnippet | undefined;
+    /** A protocol's own picture of the game after an event, which takes the place of the usual board. */
+    board?: Snippet<[seq: number]> | undefined;
     /** Stops the film at this turning point, for a presenter. The fog comes before the first, and the charge after the last. */
     held?: number;
     /** The class is about to be asked for this seat's move. The referee's marks are left out, and so is an officer's count of replies. */
@@ -97,7 +96,7 @@
   {#if board && battle}
     <div class="field"><Battlefield {battle} charging={shot === 'charge'} /></div>
   {:else if board}
-    {@render board(seq, null)}
+    {@render board(seq)}
   {:else}
     <GameBoard
       {setting}

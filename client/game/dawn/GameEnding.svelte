@@ -1,15 +1,9 @@
-<script lang="ts" module>
-  import type { Snippet } from 'svelte';
-  import type { DawnBattle } from '../../ui/board/battle.ts';
-
-  /** A protocol's own picture of the game after an event. */
-  export type EndingBoardSnippet = Snippet<[seq: number, battle: DawnBattle | null]>;
-</script>
-
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import type { PlayerHeader } from '#shared/engine/game/header.ts';
   import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+  import Aftermath from '../../ui/board/aftermath/Aftermath.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { pageProtocol } from '../../protocol.ts';
@@ -25,7 +19,7 @@
   import TurningPoints from './TurningPoints.svelte';
   import { sentences } from '../../ui/words/text.ts';
 
-  /** The result of a game: one judgement and its cause, the stars, and what to do next. */
+  /** The result of a game: its picture, one judgement and its cause, the stars, and what to do next. */
   interface Props {
     setting: Pick<PlayerHeader, 'protocol' | 'armies'>;
     /** Null if the reader may not have the record, or while it loads. */
@@ -33,7 +27,8 @@
     summary: GameSummary;
     headline: Headline;
     cause: readonly string[];
-    board: EndingBoardSnippet | undefined;
+    /** A protocol's own account of the game, which takes the place of the usual board. */
+    board: Snippet | undefined;
     /** Whether to show stars and credits. A lesson has goals instead, and a battle has neither. */
     isScored: boolean;
     /** Gets the headline, for screen readers. */
@@ -53,6 +48,9 @@
 
 <EndingColumns>
   <div class="stack-3">
+    {#if summary.end}
+      <div class="picture"><Aftermath {...summary.end} /></div>
+    {/if}
     <ResultHeader {headline} />
     <OwnMistake words={summary.ownMistake} />
     {#if cause.length > 0}
@@ -67,9 +65,9 @@
   </div>
   <div class="stack-4">
     {@render children?.()}
-    <div class="screen screen-only">
+    <div class={['screen screen-only', { tall: board === undefined }]}>
       {#if board}
-        {@render board(last, summary.battle)}
+        {@render board()}
       {:else}
         <GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={summary.battle} />
       {/if}
@@ -83,11 +81,19 @@
 </EndingColumns>
 
 <style>
+  .picture {
+    height: min(14rem, 30vw, 25vh);
+  }
   .screen {
-    height: 28rem;
     border: 1px solid var(--edge);
   }
+  .tall {
+    height: 28rem;
+  }
   @media (max-width: 36rem) {
+    .picture {
+      margin: calc(-1 * var(--s-4)) calc(-1 * var(--s-4)) 0;
+    }
     .screen {
       margin: 0 calc(-1 * var(--s-4));
       border-width: 1px 0;

@@ -9,7 +9,6 @@
   import type { Verdict } from '#shared/engine/game/verdict.ts';
   import { isBattle } from '#shared/engine/game/mode.ts';
   import type { GameView, RoomView } from '#shared/wire/room-view.ts';
-  import type { DawnBattle } from '../../ui/board/battle.ts';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
   import { causesIn } from '#shared/engine/replay/diagnosis.ts';
   import { m } from '#messages';
@@ -126,8 +125,12 @@
   }
 </script>
 
-{#snippet board(until: number, battle: DawnBattle | null)}
-  {#if dawn && finished}<dawn.Board {...finished} {until} {battle} />{/if}
+{#snippet board(until: number)}
+  {#if dawn && finished}<dawn.Board {...finished} {until} />{/if}
+{/snippet}
+
+{#snippet rounds()}
+  {#if dawn && finished}<dawn.Result {...finished} />{/if}
 {/snippet}
 
 {#snippet layout(headline: Headline, lead: Snippet, more?: Snippet)}
@@ -137,7 +140,7 @@
     {summary}
     {headline}
     cause={causeIn(headline)}
-    board={finished ? board : undefined}
+    board={finished ? rounds : undefined}
     isScored={lesson === null && !isBattle(header)}
     onjudge={(words) => (judgement = words)}
     {lead}

@@ -8,7 +8,7 @@
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { RoomProps } from '../model/room-model.svelte.ts';
-  import { openTurn } from '../room/open-replay.ts';
+  import { openEarlierGame } from '../room/open-replay.ts';
   import { nameIn } from '../model/match-words.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
 
@@ -30,7 +30,7 @@
 
   let error = $state<string | null>(null);
   async function replay(seq: number): Promise<void> {
-    error = await openTurn(model, turn.session, seq);
+    error = await openEarlierGame(model, turn.session, seq);
   }
 </script>
 

@@ -50,8 +50,8 @@ export async function openFort(model: RoomModel, session: string, fort: number):
   return session === asked.game?.session ? openReplay(model, asked, go) : m.replay_failed();
 }
 
-/** Opens a turn of a match at this event, inside the room. Returns an error message, or null. */
-export async function openTurn(model: RoomModel, session: string, seq: number): Promise<string | null> {
+/** Opens a battle of a set or a turn of a match inside the room, at this event or at its result. Returns an error message, or null. */
+export async function openEarlierGame(model: RoomModel, session: string, seq = 0): Promise<string | null> {
   const asked = model.view;
   if (asked === null) return null;
   const saved = await model.games.keepEarlier(asked, session).catch(() => null);

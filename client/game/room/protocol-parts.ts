@@ -13,7 +13,6 @@ import type { FullSession } from '../../replay/viewer/open-session.ts';
 import type { SeatCard } from '../../replay/viewer/replay-part.ts';
 import type { Account } from '#shared/engine/replay/account.ts';
 import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
-import type { DawnBattle } from '../../ui/board/battle.ts';
 import type { Reader, GameSummary } from '../../replay/viewer/summary.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
 import type { EditableSettings } from './settings/settings-editor.svelte.ts';
@@ -57,6 +56,8 @@ export interface LessonEndingProps<V = Verdict> {
 /** A protocol's own picture of a finished game, and a battle's whole dawn. Both need the record. */
 export interface DawnPart {
   readonly Board: Component<DawnBoardProps>;
+  /** What explains a result, beside its picture. */
+  readonly Result: Component<FinishedGame>;
   /** What one seat had seen after the event `until`, and nothing else. */
   readonly Seat: Component<{ index: SessionIndex; seat: Seat; until: number }>;
   readonly Battle: Component<BattleDawnProps>;
@@ -71,27 +72,25 @@ export interface Moment {
 }
 
 export interface SetEndingProps {
-  model: Pick<RoomModel, 'record'>;
+  model: RoomModel;
   view: RoomView;
   set: BattleSetView;
   children: Snippet;
 }
 
-interface Finished<I, V, A> {
+export interface FinishedGame<I = SessionIndex, V = Verdict, A = Account> {
   index: I;
   verdict: V;
   account: A;
   reader: Reader;
 }
 
-export interface DawnBoardProps<I = SessionIndex, V = Verdict, A = Account> extends Finished<I, V, A> {
+export interface DawnBoardProps<I = SessionIndex, V = Verdict, A = Account> extends FinishedGame<I, V, A> {
   /** Shows the game as it stood after this event. */
   until?: number;
-  /** Null until the armies have fought. */
-  battle: DawnBattle | null;
 }
 
-export interface BattleDawnProps<I = SessionIndex, V = Verdict, A = Account> extends Finished<I, V, A> {
+export interface BattleDawnProps<I = SessionIndex, V = Verdict, A = Account> extends FinishedGame<I, V, A> {
   summary: GameSummary;
   /** When the reveal began for everyone, on the clock of `performance.now()`. With null, dawn goes straight to its result. */
   startedAt: number | null;

@@ -115,7 +115,6 @@
     letters={dawn.ending ? [] : [...waiting, ...travelling]}
     redAt={dawn.ending ? 0.5 : redAt}
     sky={dawn.sky}
-    isTaken={dawn.isCampTaken}
     {compact}
     bind:height
   >

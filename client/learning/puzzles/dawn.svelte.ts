@@ -1,7 +1,7 @@
 /** Plays the ending of a puzzle's game: dawn comes, and the armies charge, one wave for each hour. */
 import { prefersReducedMotion } from 'svelte/motion';
 import { armyOf, proposerOf } from '#shared/engine/game/seats.ts';
-import { attackWaves, takesCamp, type DawnBattle } from '../../ui/board/battle.ts';
+import { attackWaves, type DawnBattle } from '../../ui/board/battle.ts';
 import type { PuzzleEnding, BoardPosition } from './board-position.ts';
 
 // Milliseconds. The night lasts long enough for the last letter to arrive.
@@ -51,10 +51,6 @@ export class DawnAnimation {
       const timer = setTimeout(() => (reached += 1), step === 0 ? NIGHT : step % 2 === 1 ? CHARGE : CLASH);
       return () => clearTimeout(timer);
     });
-  }
-
-  get isCampTaken(): boolean {
-    return this.waves.some((wave) => !wave.charging && takesCamp(wave));
   }
 
   get sky(): 'sunrise' | 'overcast' | undefined {

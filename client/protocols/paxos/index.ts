@@ -11,6 +11,7 @@ import Battle from './judge/BattleDawn.svelte';
 import { bestMoment } from './judge/best-moment.ts';
 import SetEnding from './judge/SetEnding.svelte';
 import Board from './judge/DawnBoard.svelte';
+import Result from './judge/ResultTable.svelte';
 import Seat from './judge/SeatBoard.svelte';
 import ending from './judge/LessonDebrief.svelte';
 import puzzleKit from './puzzles/kit.ts';
@@ -30,7 +31,7 @@ export default definePage(paxos, live, {
   workshopScreen: () => import('./workshop/PaxosWorkshop.svelte'),
   state,
   ending,
-  dawn: { Board, Seat, Battle, Set: SetEnding, bestMoment },
+  dawn: { Board, Result, Seat, Battle, Set: SetEnding, bestMoment },
   thumbnail,
   settingsFields,
 });

@@ -5,7 +5,7 @@
   import type { Letter } from '#shared/engine/game/message-log.ts';
   import type { Seat } from '#shared/engine/game/seats.ts';
   import { m } from '#messages';
-  import { takesCamp, type DawnBattle, type ArmyAtDawn } from '../../ui/board/battle.ts';
+  import type { DawnBattle, ArmyAtDawn } from '../../ui/board/battle.ts';
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';
   import { chargeGroundOf, sidesOf } from '../../ui/board/layout.ts';
@@ -97,7 +97,6 @@
     filmed ? [seat, commanderOf(seat)] : [(table ? undefined : by) ?? commanderOf(seat)];
   const orderOf = (seat: Seat) => battle?.orders.find((one) => seatsIn(one).includes(seat))?.words;
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
-  const isTaken = $derived(battle !== null && !charging && takesCamp(battle));
   /** With a table, the armies set out from the near camps, because it would hide those that leave the far edge. */
   const charge = $derived(
     battle && table
@@ -118,7 +117,7 @@
 {/snippet}
 
 <div class={['game', { filmed, movable: hand, tabled: table, over: battle }]} role="presentation" onclick={pick}>
-  <Board {...sides} {down} {you} {sky} {isTaken} table={table && above} grand={!!table && laptop.current}>
+  <Board {...sides} {down} {you} {sky} table={table && above} grand={!!table && laptop.current}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
       <!-- The table already shows an officer's round, so only the note goes here. -->

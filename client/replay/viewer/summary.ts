@@ -4,7 +4,7 @@ import type { ModeFlags } from '#shared/engine/game/mode.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { RuleId, Severity, Stars, Violation } from '#shared/engine/game/verdict.ts';
 import type { Account } from '#shared/engine/replay/account.ts';
-import type { DawnBattle } from '../../ui/board/battle.ts';
+import type { BattleEnd, DawnBattle } from '../../ui/board/battle.ts';
 import { m } from '#messages';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
@@ -77,6 +77,8 @@ export interface GameSummary {
   /** What the armies do at dawn, as a caption and on the board. Both are null if the game stopped before that. */
   readonly charge: string | null;
   readonly battle: DawnBattle | null;
+  /** The picture of the result, in a protocol that has one. */
+  readonly end?: BattleEnd;
   readonly stars: Readonly<Record<keyof Stars, Star>>;
   readonly credits: readonly PlayerCredit[];
   readonly facts: readonly VerdictFact[];

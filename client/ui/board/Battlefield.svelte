@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Seat } from '#shared/engine/game/seats.ts';
   import { useCast } from '../parts/cast.ts';
-  import { attackWaves, takesCamp, type DawnBattle } from './battle.ts';
+  import { attackWaves, type DawnBattle } from './battle.ts';
   import Camp from './Camp.svelte';
   import Charge from './Charge.svelte';
   import Hill from './Hill.svelte';
@@ -82,7 +82,6 @@
   const waves = $derived(wave === undefined ? [attackWaves(battle).flat()] : attackWaves(battle));
   const current = $derived(wave ?? 0);
   const isOver = $derived(!isNight && !charging && current >= waves.length - 1);
-  const isTaken = $derived(takesCamp({ orders: waves.slice(0, charging ? current : current + 1).flat() }));
   const waiting = $derived(
     battle.orders.filter((one) => !waves.slice(0, current + 1).some((some) => some.includes(one))),
   );
@@ -108,7 +107,9 @@
       {/each}
     </svg>
     <svg {viewBox} aria-hidden="true">
-      <g transform="scale(1.6)"><RedCamp x={0} y={0} label="" fallen={isTaken} /></g>
+      <g transform="scale(1.6)">
+        <RedCamp x={0} y={0} label="" fallen={isOver && battle.won} triumphant={isOver && !battle.won} />
+      </g>
       <g transform="scale({ZOOM})">
         {#each waiting as { seat, hour } (seat)}
           {const { x, y } = $derived(field.gateOf(seat))}
@@ -117,14 +118,7 @@
           </g>
         {/each}
         {#each waves.slice(0, current + 1) as orders, i (i)}
-          {const isAvenged = $derived(isTaken && takesCamp({ orders: waves.slice(i + 1).flat() }))}
-          <Charge
-            battle={{ won: battle.won, orders }}
-            {field}
-            charging={charging && i === current}
-            massed
-            {isAvenged}
-          />
+          <Charge battle={{ won: battle.won, orders }} {field} charging={charging && i === current} massed {isOver} />
         {/each}
       </g>
     </svg>

@@ -32,10 +32,8 @@
     ground?: Snippet<[Layout]>;
     /** Where the red camp stands, as a fraction of the valley's width. */
     redAt?: number;
-    /** The sky at dawn; undefined at night. `sunrise`: the armies have won. */
+    /** The sky at dawn; undefined at night. `sunrise`: the armies have won, and the red camp has fallen. */
     sky?: 'sunrise' | 'overcast' | undefined;
-    /** The red camp has been taken, as it always has at sunrise. */
-    isTaken?: boolean;
     /** For a short screen: pinned content goes beside each badge, and only players' names are shown. */
     compact?: boolean;
     grand?: boolean;
@@ -61,7 +59,6 @@
     ground,
     redAt = 0.5,
     sky,
-    isTaken = false,
     compact = false,
     grand = false,
     height = $bindable(0),
@@ -133,7 +130,7 @@
 >
   {@render camps(far)}
   <div class="valley" bind:clientWidth={width} bind:clientHeight={height}>
-    <Landscape {layout} {redAt} fallen={isTaken || sky === 'sunrise'}>
+    <Landscape {layout} {redAt} fallen={sky === 'sunrise'}>
       <linearGradient id="{uid}-fog" gradientUnits="userSpaceOnUse" x2="0" y1={layout.height} y2={layout.foot ?? 0}>
         <stop offset="0.2" /><stop offset="0.7" stop-opacity="0" />
       </linearGradient>

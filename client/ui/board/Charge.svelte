@@ -5,17 +5,17 @@
   import type { ChargeGround } from './layout.ts';
   import Troops from './Troops.svelte';
 
-  /** The attacking armies run at the red camp. When `charging` ends, those that are too few fall. */
+  /** The attacking armies run at the red camp. When `charging` ends, those that are too few fall, and after a defeat the rest turn back. */
   interface Props {
     battle: DawnBattle;
     field: ChargeGround;
     charging: boolean;
     /** There is room for whole armies, their hours and the red army's defenders. */
     massed?: boolean;
-    /** A later attack has taken the camp, so the defenders who repelled this one are gone. */
-    isAvenged?: boolean;
+    /** No attack follows this one. */
+    isOver?: boolean;
   }
-  let { battle, field, charging, massed = false, isAvenged = false }: Props = $props();
+  let { battle, field, charging, massed = false, isOver = !charging }: Props = $props();
 
   const RAYS = 14;
   /** The size of an arrow's head, in pixels. */
@@ -65,10 +65,11 @@
 {#each battle.orders.filter(({ fate }) => fate !== 'stays') as { seat, fate, hour } (seat)}
   {const { tip, transform, d, from, to, front } = $derived(attackFrom(seat))}
   {const repelled = $derived(fate === 'repelled' && !charging)}
+  {const retreats = $derived(fate === 'attacks' && isOver && !battle.won)}
   {const army = $derived(cast.army(seat))}
   {const turned = $derived(from.x > red.x)}
   <g {transform}>
-    <path class={['arrow', `a${army}`, { repelled }]} {d} />
+    <path class={['arrow', `a${army}`, { repelled, retreats }]} {d} />
     {#if repelled && !massed}<path class="cross" d="M{tip - 16} -10l20 20m0 -20l-20 20" />{/if}
   </g>
   {#if size > 0}
@@ -76,7 +77,7 @@
       <g class="march" style:--x="{(from.x - to.x) / size}px" style:--y="{(from.y - to.y) / size}px">
         <Troops
           {army}
-          {turned}
+          turned={turned !== retreats}
           {massed}
           hour={massed ? hour : undefined}
           pose={charging ? 'marching' : repelled ? 'fallen' : battle.won ? 'cheering' : 'standing'}
@@ -84,10 +85,10 @@
       </g>
     </g>
   {/if}
-  {#if repelled && massed && !isAvenged}
+  {#if massed && (repelled || retreats)}
     <g transform="translate({front.x} {front.y}) scale({size})">
       <g class="sally" style:--x="{red.x - front.x}px" style:--y="{red.y - front.y}px">
-        <Troops army={null} turned={!turned} massed />
+        <Troops army={null} turned={!turned} pose={isOver ? 'cheering' : 'standing'} massed />
       </g>
     </g>
   {/if}
@@ -115,7 +116,8 @@
       transform: translate(var(--x), var(--y));
     }
   }
-  .repelled {
+  .repelled,
+  .retreats {
     fill: none;
     stroke: var(--on-valley);
     stroke-dasharray: 4 4;

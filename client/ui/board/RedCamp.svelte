@@ -1,6 +1,14 @@
 <script lang="ts">
-  /** `fallen`: its tents are flattened, and it flies a white flag. */
-  let { x, y, label, fallen = false }: { x: number; y: number; label: string; fallen?: boolean } = $props();
+  interface Props {
+    x: number;
+    y: number;
+    label: string;
+    /** The armies have won: its tents are flattened, and it flies a white flag. */
+    fallen?: boolean;
+    /** The red army has won, and flies its great banner. */
+    triumphant?: boolean;
+  }
+  let { x, y, label, fallen = false, triumphant = false }: Props = $props();
 
   const TENTS = [
     { x: -30, y: 5 },
@@ -22,6 +30,8 @@
   {/each}
   {#if fallen}
     <path class="surrender" d="M0 2.5v-66q12 -6 22 0t22 0v28q-12 6 -22 0t-22 0" />
+  {:else if triumphant}
+    <path class="banner" d="M0 2.5v-92q22 -9 40 0t42 -2l-14 24l14 22q-24 11 -42 2t-40 0" />
   {:else}
     <path class="pole" d="M0 2.5v-37.5" />
     <path class="flag" d="M0 -35l23.8 6.9l-23.7 6.9z" />
@@ -53,6 +63,12 @@
     fill: var(--on-valley);
     stroke: var(--valley-line);
     stroke-width: 2.5;
+    stroke-linejoin: round;
+  }
+  .banner {
+    fill: #d8232f;
+    stroke: var(--on-valley);
+    stroke-width: 2;
     stroke-linejoin: round;
   }
   .flag,

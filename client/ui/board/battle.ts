@@ -1,4 +1,5 @@
 import type { Seat } from '#shared/engine/game/seats.ts';
+import type { Winner } from '#shared/engine/game/verdict.ts';
 
 export interface ArmyAtDawn {
   readonly seat: Seat;
@@ -7,18 +8,21 @@ export interface ArmyAtDawn {
   readonly words: string;
   /** The time over its flag, which is when it attacks. Left out in a protocol that chooses no time, and at dawn by an army that stays. */
   readonly hour?: string;
+  /** `attacks`: with a majority. `repelled`: without one, and so the army is lost. */
   readonly fate: 'stays' | 'attacks' | 'repelled';
 }
 
 export interface DawnBattle {
-  /** The armies did all that was asked of them, so the sun rises. Taking the camp isn't enough. */
+  /** The armies did all that was asked of them, and only then does the sun rise and the red camp fall. */
   readonly won: boolean;
   readonly orders: readonly ArmyAtDawn[];
 }
 
-/** Whether enough armies attack together to take the red camp, whatever becomes of the others. */
-export const takesCamp = ({ orders }: Pick<DawnBattle, 'orders'>): boolean =>
-  orders.some(({ fate }) => fate === 'attacks');
+/** How a game ended, whether or not its armies fought. One that stays in camp may have the hour that it knows. */
+export interface BattleEnd {
+  readonly winner: Winner;
+  readonly armies: readonly Pick<ArmyAtDawn, 'seat' | 'hour' | 'fate'>[];
+}
 
 /** The attacks, with those of one hour together, the earliest first. */
 export function attackWaves({ orders }: Pick<DawnBattle, 'orders'>): readonly (readonly ArmyAtDawn[])[] {

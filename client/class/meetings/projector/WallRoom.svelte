@@ -1,11 +1,9 @@
 <script lang="ts">
-  import { armyOf, isAcceptor, proposerOf, proposersOf } from '#shared/engine/game/seats.ts';
+  import { isAcceptor, proposersOf } from '#shared/engine/game/seats.ts';
   import type { SeatView } from '#shared/wire/room-view.ts';
   import SetScore from '#client/game/seat/SetScore.svelte';
   import { m } from '#messages';
-  import { takesCamp } from '#client/ui/board/battle.ts';
-  import Charge from '#client/ui/board/Charge.svelte';
-  import { chargeGroundOf } from '#client/ui/board/layout.ts';
+  import Aftermath from '#client/ui/board/aftermath/Aftermath.svelte';
   import Landscape from '#client/ui/board/Landscape.svelte';
   import Badge from '#client/ui/parts/Badge.svelte';
   import type { RosterNames } from '../../people/roster-names.ts';
@@ -13,7 +11,7 @@
   import { battleOnWall } from './wall-battle.ts';
   import WallName from './WallName.svelte';
 
-  /** A room on the projector: its set of battles, its players, the current battle, and the armies' charge once that is over. */
+  /** A room on the projector: its set of battles, its players, the current battle, and its result once that is over. */
   interface Props {
     card: RoomCardModel;
     names: RosterNames;
@@ -23,8 +21,8 @@
   }
   let { card, names, size, showsNames }: Props = $props();
 
-  /** The valley's height before scaling: while the battle's title is shown, and during the charge. */
-  const HEIGHT = { title: 200, charge: 150 };
+  /** The valley's height before scaling. */
+  const HEIGHT = 200;
 
   let width = $state(0);
   let height = $state(0);
@@ -32,7 +30,7 @@
   const { title, set, dawn } = $derived(battleOnWall(card));
   const seats = $derived(card.model.view?.seats ?? []);
   const armies = $derived(card.model.view?.armies ?? 0);
-  const zoom = $derived(height / (dawn === null ? HEIGHT.title : HEIGHT.charge));
+  const zoom = $derived(height / HEIGHT);
   const layout = $derived({
     far: [],
     near: proposersOf(armies),
@@ -40,13 +38,6 @@
     height: height / zoom,
     gutter: 0,
   });
-  /** The armies set out from their officers' camps. */
-  const charge = $derived(
-    dawn && {
-      ...dawn.battle,
-      orders: dawn.battle.orders.map((one) => ({ ...one, seat: proposerOf(armyOf(one.seat)) })),
-    },
-  );
 </script>
 
 {#snippet camps(row: readonly SeatView[])}
@@ -75,27 +66,26 @@
     {#if set !== null}<SetScore {set} isPlaying={card.model.view?.phase === 'playing'} isBare />{/if}
   </header>
   {@render camps(seats.filter(({ seat }) => isAcceptor(seat)))}
-  <div
-    class={['valley', dawn && (dawn.battle.won ? 'won' : 'lost')]}
-    bind:clientWidth={width}
-    bind:clientHeight={height}
-  >
-    {#if height > 0}
-      <div class="scene" style:transform="scale({zoom})">
-        <Landscape {layout} redAt={0.5} fallen={dawn !== null && takesCamp(dawn.battle)}>
-          {#if charge !== null}<Charge battle={charge} field={chargeGroundOf(layout)} charging={false} />{/if}
-        </Landscape>
-      </div>
-    {/if}
-    {#if dawn === null}<p class="title">{title}</p>{/if}
-  </div>
+  {#if dawn === null}
+    <div class="valley" bind:clientWidth={width} bind:clientHeight={height}>
+      {#if height > 0}
+        <div class="scene" style:transform="scale({zoom})">
+          <Landscape {layout} redAt={0.5} fallen={false}><g></g></Landscape>
+        </div>
+      {/if}
+      <p class="title">{title}</p>
+    </div>
+  {:else}
+    <div class="picture">
+      <Aftermath winner={dawn.battle.won ? 'blue' : 'red'} armies={dawn.battle.orders} showsHours={false} />
+    </div>
+  {/if}
   {@render camps(seats.filter(({ seat }) => !isAcceptor(seat)))}
   {#if dawn !== null}<p class={['result', { 'fault-text': !dawn.battle.won }]}>{dawn.words}</p>{/if}
 </div>
 
 <style>
   .room {
-    --t-charge: calc(2.5 * var(--t-mark));
     display: flex;
     flex-direction: column;
     border-radius: 0.3em;
@@ -137,11 +127,9 @@
     background: var(--valley);
     contain: strict;
   }
-  .won {
-    background: linear-gradient(to top, #e9bd86, #8d7f93 55%, #3b4c78);
-  }
-  .lost {
-    background: linear-gradient(to top, #5a3340, var(--valley-deep));
+  .picture {
+    display: grid;
+    flex: 1;
   }
   .scene {
     position: absolute;

@@ -1,6 +1,6 @@
 import type { BattleSetView } from '#shared/wire/room-view.ts';
 import { m } from '#messages';
-import { takesCamp, type DawnBattle } from '#client/ui/board/battle.ts';
+import type { DawnBattle } from '#client/ui/board/battle.ts';
 import { battleTitle } from '#client/ui/words/story.ts';
 import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
 
@@ -37,5 +37,6 @@ function dawnOf({ model: { view }, summary, review }: Parameters<typeof battleOn
   if (battle.won) return { words: m.wall_won({ value }), battle };
   if (review.account.outcome === 'broken') return { words: m.wall_broken(), battle };
   if (hours.size > 1) return { words: m.wall_split(), battle };
-  return { words: takesCamp(battle) ? m.wall_lucky() : m.wall_failed(), battle };
+  const hasMajority = battle.orders.some(({ fate }) => fate === 'attacks');
+  return { words: hasMajority ? m.wall_lucky() : m.wall_failed(), battle };
 }

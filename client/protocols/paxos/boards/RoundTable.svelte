@@ -7,6 +7,7 @@
     withOneFold,
     foldRows,
     heightInRows,
+    linesOf,
     rowKey,
   } from '#shared/protocols/paxos/table/table.ts';
   import type { Cell, Row, Table } from '#shared/protocols/paxos/table/table.ts';
@@ -37,6 +38,8 @@
     /** Scrolls instead of folding those rows, because a player may need any of them for their next move. */
     scrolls?: boolean;
     matters?: (row: Row) => boolean;
+    /** The rows to show, whatever room they take. All the others fold into one line. */
+    only?: Table;
     /** The proposal number whose row the desk refers to. */
     pointed?: number | null;
     /** How many rows are revealed. The others show their proposals, but not the results. */
@@ -57,6 +60,7 @@
     slack = 0,
     scrolls = false,
     matters = () => false,
+    only,
     pointed = null,
     turned = Infinity,
     live = false,
@@ -83,6 +87,7 @@
   const lines = $derived.by(() => {
     const fold = (rows: number) => foldRows(table, rows, matters, more, focus ?? table.at(-1)?.n);
     if (isUnfolded) return fold(Infinity);
+    if (only !== undefined) return withOneFold(linesOf(table, new Set(table.filter((row) => !only.includes(row)))));
     // The estimate counts a line for each run of folded rows, so a dense table starts higher and folds by measuring.
     if (dense) return withOneFold(fold(room / rowHeight + 1.5));
     // When no further row can fold, the folded lines themselves are what doesn't fit.

@@ -1,5 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { innerHeight } from 'svelte/reactivity/window';
   import { acceptorOf } from '#shared/engine/game/seats.ts';
   import { accountOf, type Account } from '#shared/protocols/paxos/account/account.ts';
   import { analyseGame } from '#shared/protocols/paxos/account/ballots.ts';
@@ -15,6 +17,7 @@
   import { withBase } from '#client/platform/browser/base.ts';
   import { m } from '#messages';
   import { isOwnMove } from '#client/replay/viewer/voice.ts';
+  import Aftermath from '#client/ui/board/aftermath/Aftermath.svelte';
   import type { DawnBattle } from '#client/ui/board/battle.ts';
   import Battlefield from '#client/ui/board/Battlefield.svelte';
   import Icon from '#client/ui/parts/Icon.svelte';
@@ -33,11 +36,12 @@
     type DawnCaption,
   } from './dawn-words.ts';
   import DawnBoard from './DawnBoard.svelte';
+  import ResultTable from './ResultTable.svelte';
   import { revealTimelineOf } from './reveal.ts';
   import { summaryOf } from './summary.ts';
   import TrickBoard from './TrickBoard.svelte';
 
-  /** A battle's or a scene's dawn: the reveal that every page plays together, and then one sentence and what comes next. */
+  /** A battle's or a scene's dawn: the reveal that every page plays together, and then the result and what comes next. */
   type Props = BattleDawnProps<SessionIndex, Verdict, Account>;
   let { index, verdict, account, reader, summary, startedAt, predictions, isRed, retry, onrest, children }: Props =
     $props();
@@ -95,8 +99,7 @@
   const takeaway = $derived.by(() => {
     if (part === null) return '';
     if (isRed && account.mistakes.length === 0 && account.outcome !== 'broken') return m.dawn_red_moral();
-    const isLuckyCamp = summary.battle?.won === true && summary.headline.won === isRed;
-    return sentences([dawnTakeawayWords(dawn, part, summary, telling), isLuckyCamp && m.dawn_lucky_camp()]);
+    return dawnTakeawayWords(dawn, part, summary, telling);
   });
   const captions = $derived(dawnCaptionsOf(dawn, telling));
   /** The steps of the explanation. It doesn't begin with the sentence that is on screen already. */
@@ -112,7 +115,16 @@
     const played = { index: sessionIndexOf(whatIf.record), verdict: judgeRecord(whatIf.record) };
     return { ...played, account: accountOf(played.verdict, played.index) };
   });
-  const { headline, battle } = $derived(other === null ? summary : summaryOf(other.account, reader));
+  const { headline, battle, end } = $derived(other === null ? summary : summaryOf(other.account, reader));
+
+  /** The result is on screen, and not the reveal or a step of the explanation. */
+  const isResting = $derived(isRevealed && beat === undefined);
+  const laptop = new MediaQuery('(min-width: 62rem)');
+  /** How many rounds the result shows. In pixels: the height that the picture and the rest need, and that of a round. */
+  const most = $derived.by(() => {
+    const [taken, round] = laptop.current ? [500, 70] : [560, 70];
+    return Math.max(1, Math.floor(((innerHeight.current ?? 0) - taken) / round));
+  });
 
   const words = $derived.by(() => {
     if (shot?.type === 'moral') return moral;
@@ -141,10 +153,16 @@
 </script>
 
 <section
-  class={['dawn', { paused: !isRevealed && pausedAt !== null, map: isWaiting || shot?.type === 'charge' }]}
+  class={[
+    'dawn',
+    { resting: isResting, paused: !isRevealed && pausedAt !== null, map: isWaiting || shot?.type === 'charge' },
+  ]}
   aria-label={m.dawn_film()}
   data-scene={shot?.type}
 >
+  {#if isResting && end}
+    <div class="picture"><Aftermath {...end} /></div>
+  {/if}
   <div class="banner">
     {#if isRevealed}
       <ResultHeader
@@ -169,19 +187,27 @@
       <Battlefield battle={waiting} charging={false} isNight />
     {:else if shot?.type === 'trick' && dawn.strike !== null}
       <TrickBoard strike={dawn.strike} armies={index.header.armies} you={seat} />
-    {:else}
+    {:else if isResting}
       {#key other}
-        <DawnBoard
-          {...other ?? { index, verdict, account }}
+        <ResultTable
+          {...other ?? { index, verdict, account, part, predictions }}
           {reader}
-          battle={isRevealed && beat === undefined ? battle : null}
-          stage={beat?.stage ?? 'orders'}
-          pointed={beat?.n ?? null}
-          picture={beat?.table}
-          predictions={other === null ? predictions : []}
-          {turning}
+          {most}
+          hidesOrders={!laptop.current}
         />
       {/key}
+    {:else}
+      <DawnBoard
+        {index}
+        {verdict}
+        {account}
+        {reader}
+        stage={beat?.stage ?? 'orders'}
+        pointed={beat?.n ?? null}
+        picture={beat?.table}
+        {predictions}
+        {turning}
+      />
     {/if}
   </div>
   <div class="desk">
@@ -226,6 +252,13 @@
     grid-template: 'banner' auto 'board' minmax(15rem, 1fr) 'desk' auto / minmax(0, 1fr);
     min-height: calc(100dvh - 3.5rem);
   }
+  /* The picture takes the height that is left, and keeps its least however long the words are. */
+  .resting {
+    grid-template: 'picture' minmax(6.5rem, 1fr) 'banner' auto 'board' auto 'desk' auto / minmax(0, 1fr);
+  }
+  .picture {
+    grid-area: picture;
+  }
   .banner {
     display: grid;
     grid-area: banner;
@@ -241,6 +274,8 @@
     --cell: 2.5rem;
     --t-charge: calc(2.5 * var(--t-mark));
     grid-area: board;
+  }
+  .dawn:not(.resting) .board {
     contain: size;
   }
   .paused .board :global(.battlefield *) {
@@ -266,17 +301,26 @@
   }
   .asides {
     display: flex;
-    flex-wrap: wrap;
     justify-content: space-between;
     margin: calc(-1 * var(--s-1)) calc(-1 * var(--s-1)) 0;
   }
   .asides .button {
     padding-inline: var(--s-1);
+    line-height: 1.1;
+    text-align: center;
   }
   @media (min-width: 62rem) {
     .dawn:not(.map) {
       grid-template: 'board banner' auto 'board desk' minmax(0, 1fr) / minmax(0, 1fr) 24rem;
       min-height: max(32rem, 100dvh - 3.5rem);
+    }
+    .dawn.resting {
+      grid-template:
+        'picture banner' auto 'picture desk' minmax(3rem, 1fr)
+        'board desk' auto / minmax(0, 1fr) 24rem;
+    }
+    .asides {
+      flex-wrap: wrap;
     }
     .banner,
     .desk {

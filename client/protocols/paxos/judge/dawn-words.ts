@@ -82,21 +82,21 @@ function chargeWords(
   const about = { armies: armiesWords(armies), value: first.hour ?? '', count: armies.length };
   if (charging) return (armies.length === account.armies.length ? m.reveal_charge : m.reveal_sets_out)(about);
   const score = wave === waves.length - 1 ? redScoreWords(account) : '';
-  return score || (first.fate === 'repelled' ? m.outcome_lost(about) : m.reveal_taken());
+  if (score !== '') return score;
+  if (first.fate === 'repelled') return m.outcome_lost(about);
+  return battle.won ? m.reveal_taken() : m.outcome_together(about);
 }
 
-/** Why the red army scores although a majority has taken its camp. Empty after any other ending. */
+/** Why the red army scores although a majority attacked together. Empty after any other ending. */
 function redScoreWords({ armies, attacked, won, outcome, isStopped }: Account): string {
   if (attacked === null || won || isStopped === true) return '';
-  const victors = armiesWords(armies.filter(({ value }) => value === attacked));
+  const together = armiesWords(armies.filter(({ value }) => value === attacked));
   const lost = armies.filter(({ value }) => value !== null && value !== attacked);
   if (lost.length === 0)
     return outcome === 'broken'
-      ? m.reveal_broken({ armies: victors })
-      : m.reveal_unchosen({ armies: victors, value: attacked });
-  const about = { armies: victors, lost: armiesWords(lost), count: lost.length };
-  // An army that sets out after the victory finds no camp to attack.
-  return lost.every(({ value }) => (value ?? '') > attacked) ? m.reveal_parted_late(about) : m.reveal_parted(about);
+      ? m.reveal_broken({ armies: together })
+      : m.reveal_unchosen({ armies: together, value: attacked });
+  return m.reveal_parted({ armies: together, lost: armiesWords(lost), count: lost.length });
 }
 
 function knowledgeWords(armies: readonly ArmyKnowledge[], { all, cast }: Narration): string {

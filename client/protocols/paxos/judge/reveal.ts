@@ -1,7 +1,7 @@
 /** The timeline of a battle's reveal. It depends on the game alone, so every page shows the same scene at the same moment. */
 import type { DawnSummary } from '#shared/protocols/paxos/account/dawn.ts';
 import { countCells, hasLinkCell, type Row, type Table } from '#shared/protocols/paxos/table/table.ts';
-import { attackWaves, takesCamp, type DawnBattle } from '#client/ui/board/battle.ts';
+import { attackWaves, type DawnBattle } from '#client/ui/board/battle.ts';
 
 /**
  *  trick   the red army's trick is drawn on the roads
@@ -53,8 +53,8 @@ export function revealTimelineOf(dawn: DawnSummary, battle: DawnBattle | null): 
     told.includes(row) ? ROW : SILENT / Math.max(2, table.length - told.length),
   ]);
   const waves = battle === null ? 0 : attackWaves(battle).length;
-  // The last line then says why the red army scores although it has lost its camp.
-  const lastLook = battle !== null && takesCamp(battle) && !battle.won ? READING : LAST_LOOK;
+  // The last line then says why the red army scores although a majority attacked together.
+  const lastLook = battle?.won === false && battle.orders.some(({ fate }) => fate === 'attacks') ? READING : LAST_LOOK;
   const charges = Array.from({ length: waves }, (_, wave): [RevealShot, number][] => [
     [{ type: 'charge', wave, charging: true }, MARCH],
     [{ type: 'charge', wave, charging: false }, CLASH + (wave === waves - 1 ? lastLook : 0)],

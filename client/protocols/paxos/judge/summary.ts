@@ -1,10 +1,11 @@
 /** Puts the account of a game of Paxos into words. Each call reads the current language, so callers redraw. */
-import { acceptorOf, proposerOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import { acceptorOf, armyOf, proposerOf, type Acceptor } from '#shared/engine/game/seats.ts';
 import { isContested, modeOf } from '#shared/engine/game/mode.ts';
+import type { Winner } from '#shared/engine/game/verdict.ts';
 import type { Account } from '#shared/protocols/paxos/account/account.ts';
 import type { Insight } from '#shared/protocols/paxos/account/insight.ts';
 import { seatingAt } from '#shared/engine/replay/account.ts';
-import type { DawnBattle } from '#client/ui/board/battle.ts';
+import type { BattleEnd, DawnBattle } from '#client/ui/board/battle.ts';
 import { m } from '#messages';
 import { headlineTone, type VerdictFact, type Reader, type GameSummary } from '#client/replay/viewer/summary.ts';
 import { messageFor } from '#client/ui/words/by-id.ts';
@@ -36,6 +37,8 @@ export function summaryOf(account: Account, reader: Reader): GameSummary {
   const orders = sentences(ordersWords(account).map(cast.sentence));
   const headline = plain ? plainHeadline(account) : isStopped ? stoppedHeadline(account) : headlineOf(account, telling);
   const won = plain ? attacked !== null : account.won;
+  const winner = isStopped ? null : winnerShown(account, won);
+  const battle = isFought ? battleFromOrders(account, winner === 'blue') : null;
   const unfought = isFought ? null : m.dawn_battle_unfought();
   const miss = {
     broken: m.dawn_miss_broken,
@@ -61,12 +64,29 @@ export function summaryOf(account: Account, reader: Reader): GameSummary {
         : [...failureWords(telling), ...courseWords(telling, isFought)],
     beats: account.points.map((point) => ({ ...point, ...captionOf(point, telling) })),
     charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
-    battle: isFought ? battleFromOrders(account, won && !account.isParted) : null,
+    battle,
+    end: { winner, armies: battle?.orders ?? campedArmiesOf(account) },
     credits: telling.credits(account.deeds, (deed) => messageFor(`dawn_credit_${deed.type}`, deed)),
     facts: factsOf(account, reader),
     insight: insight && !isExcuse ? insightWords(insight, cast) : null,
     upset: ending === 'broken' ? 'broken' : isLucky ? 'lucky' : null,
   };
+}
+
+/** The side whose victory the pictures show. That is the side that scored, and in a game without a score, the one that would have. */
+function winnerShown({ winner, ending, isParted, fort }: Account, won: boolean): Winner {
+  if (winner !== undefined) return winner;
+  if (ending === 'proved') return null;
+  // A fort falls to a majority, whatever the other armies do.
+  return won && (!isParted || fort !== null) ? 'blue' : 'red';
+}
+
+/** The armies of a game that ended before any attack, each with the time that it had proved or been told. */
+function campedArmiesOf({ armies, known, told }: Account): BattleEnd['armies'] {
+  return armies.map(({ army }) => {
+    const heard = [...known, ...told].find(({ seat }) => armyOf(seat) === army);
+    return { seat: acceptorOf(army), fate: 'stays', ...(heard && { hour: heard.value }) };
+  });
 }
 
 const timesOf = ({ chosen }: Account): readonly string[] => [...new Set(chosen.map(({ value }) => value))];
@@ -184,7 +204,7 @@ function ordersWords(orders: Orders): readonly string[] {
   if (value === null) return losses;
   const about = { armies: armiesWords(most), value };
   if (most.every(({ basis }) => basis === 'guess')) return [...losses, m.outcome_guess(about)];
-  return [...losses, losses.length > 0 ? m.outcome_taken(about) : m.outcome_together(about)];
+  return [...losses, m.outcome_together(about)];
 }
 
 /** Null unless the armies attacked together although agreement broke. */

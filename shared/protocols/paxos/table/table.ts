@@ -138,7 +138,8 @@ export function foldRows(
   return linesOf(table, new Set(order.slice(0, hidden.size + more)));
 }
 
-function linesOf(table: Table, hidden: ReadonlySet<Row>): readonly TableLine[] {
+/** The table's lines, with each run of `hidden` rows folded. */
+export function linesOf(table: Table, hidden: ReadonlySet<Row>): readonly TableLine[] {
   const lines: ({ row: Row } | { folded: Row[] })[] = [];
   for (const row of table) {
     const last = lines.at(-1);

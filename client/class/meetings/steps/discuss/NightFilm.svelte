@@ -5,7 +5,6 @@
   import type { ClassModel } from '#client/class/base/class-model.svelte.ts';
   import { openClassGame } from '#client/class/base/open-class-game.ts';
   import DawnFilm from '#client/game/dawn/DawnFilm.svelte';
-  import type { DawnBattle } from '#client/ui/board/battle.ts';
   import { useCast } from '#client/ui/parts/cast.ts';
   import Later from '#client/ui/parts/Later.svelte';
   import { pageProtocol, playableProtocols } from '#client/protocol.ts';
@@ -41,11 +40,11 @@
     } = $derived(game)}
     {#if verdict !== null && account !== null}
       {const whole = $derived(part.summary(account, { cast }))}
-      {#snippet board(until: number, battle: DawnBattle | null)}
+      {#snippet board(until: number)}
         {#if dawn && origin === null}
           <dawn.Seat {index} seat={film.seat} {until} />
         {:else if dawn}
-          <dawn.Board {index} {verdict} {account} reader={{ cast }} {until} {battle} />
+          <dawn.Board {index} {verdict} {account} reader={{ cast }} {until} />
         {/if}
       {/snippet}
       <DawnFilm
