@@ -14,6 +14,7 @@ import { coveredScenery } from './support/scenery.ts';
 
 const TWO = { P1: 'Ann', A2: 'Ben' };
 const SIX = { ...TWO, P2: 'Cat', P3: 'Dev', A1: 'Eve', A3: 'Maximilian' };
+const TEN = { ...SIX, P4: 'Fay', A4: 'Gus', P5: 'Hal', A5: 'Ida' };
 const GUESSES = [
   { seat: 'A1', value: '06:00', stands: false },
   { seat: 'A2', value: '06:00', stands: true },
@@ -22,6 +23,7 @@ const GUESSES = [
 const LOOKS = [
   { name: 'phone', viewport: { width: 390, height: 664 }, locale: 'en' },
   { name: 'narrow', viewport: { width: 360, height: 640 }, locale: 'zh' },
+  { name: 'narrow-en', viewport: { width: 360, height: 640 }, locale: 'en' },
   { name: 'laptop', viewport: { width: 1280, height: 800 }, locale: 'en' },
 ];
 
@@ -95,6 +97,17 @@ async function stepThroughProof(page, place) {
   }
 }
 
+/** The picture is in sight with its winner, and so is the first round that chose each time. */
+async function expectResult(page, place, winner, chosen) {
+  const picture = page.locator('.aftermath');
+  await expect.soft(picture, place).toHaveAttribute('data-winner', winner);
+  await expect.soft(picture, place).toBeInViewport({ ratio: 0.99 });
+  expect.soft((await picture.boundingBox()).height, place).toBeGreaterThan(100);
+  for (const [{ n }] of Map.groupBy(chosen, ({ value }) => value).values())
+    await expect.soft(page.locator(`[data-round="${n}"]`), place).toBeInViewport({ ratio: 0.95 });
+}
+
+const RED_WINS = /^(broken|spoilt|alone|stubborn|guessed|friend-wins)/;
 const TWELVE = Array.from({ length: 11 }, (_, i) => round(i + 1, '06:00', i % 2 === 0 ? 'A1' : undefined)).join('');
 const ENDINGS = {
   'won-by-two': async () => ({ people: TWO, record: await played(TWO) }),
@@ -112,6 +125,13 @@ const ENDINGS = {
     people: SIX,
     record: await played(SIX, { mistaken: { A1: 'accepts-all', A2: 'accepts-all', A3: 'accepts-all' } }),
   }),
+  'broken-by-five': async () => ({
+    people: SIX,
+    record: await played(TEN, {
+      settings: { armies: 5 },
+      mistaken: { A1: 'accepts-all', A2: 'accepts-all', A3: 'accepts-all', A4: 'accepts-all', A5: 'accepts-all' },
+    }),
+  }),
   'spoilt-notebook': () => ({ people: SIX, record: example('break-g8') }),
   alone: () => ({
     people: TWO,
@@ -125,6 +145,7 @@ const ENDINGS = {
   ambush: () => withTrick('capture', SIX, { settings: { armies: 5 } }),
   raid: () => withTrick('raid', SIX),
   crossing: () => acted('crossing', 'story-crossing'),
+  stubborn: () => acted('stubborn-officer', 'story-stubborn'),
   guessed: () => ({ people: TWO, record: written(round(1, '06:00', 'A1') + told('P1', '06:00', 'A1 A2 A3')) }),
   'twelve-rounds': () => ({
     people: SIX,
@@ -136,11 +157,14 @@ const ENDINGS = {
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-test('every end-of-game animation fits the screen, and nothing covers its scenery', async ({ page }, info) => {
+test('every end-of-game animation fits the screen, covers none of its scenery, and ends on a picture of the winner', async ({
+  page,
+}, info) => {
   await openBarePage(page, info, 'endings', 'showDawn');
   for (const [ending, make] of Object.entries(ENDINGS)) {
     const game = await make();
-    const { chosen, battle, violations } = judgeRecord(game.record);
+    const { chosen, violations } = judgeRecord(game.record);
+    const winner = RED_WINS.test(ending) ? 'red' : 'blue';
     for (const { name, viewport, locale } of LOOKS) {
       await page.setViewportSize(viewport);
       const scenes = await page.evaluate(`showDawn(${JSON.stringify({ ...game, locale })})`);
@@ -153,9 +177,8 @@ test('every end-of-game animation fits the screen, and nothing covers its scener
         if (type === 'trick')
           await expect.soft(page.locator('.valley figure').first(), place).toBeInViewport({ ratio: 1 });
         if (type === 'charge' && i === lastOfKind.length - 1)
-          await expect.soft(page.locator('.surrender'), place).toHaveCount(Number(battle.outcome === 'victory'));
-        if (type === 'rest' && chosen.length > 0)
-          await expect.soft(page.locator(`[data-round="${chosen[0].n}"]`), place).toBeInViewport({ ratio: 0.95 });
+          await expect.soft(page.locator('.battlefield .surrender'), place).toHaveCount(Number(winner === 'blue'));
+        if (type === 'rest') await expectResult(page, place, winner, chosen);
       }
       if (violations.length > 0) await stepThroughProof(page, `${ending}-${name}`);
     }

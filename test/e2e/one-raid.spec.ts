@@ -50,7 +50,7 @@ test('a raid blocks two-phase commit but not Paxos, whose lesson loads no 2PC co
   await new RuleFollower(player, sameRaid).play();
   await expect(verdictOn(page)).toBeVisible();
   await expect(page.getByRole('heading', { name: 'The majority carried on' })).toBeVisible();
-  await expect(page.locator('.ending .board').first()).toBeVisible();
+  await expect(page.locator('.ending .aftermath').first()).toBeVisible();
   expect([scripts.length > 5, await downloaded()]).toEqual([true, []]);
 
   await page.getByRole('link', { name: /side by side/ }).click();

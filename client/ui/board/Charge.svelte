@@ -49,6 +49,7 @@
       tip,
       from: at(0),
       to: at(Math.max(0, tip - (massed ? 42 : 38) * size)),
+      back: at(tip / 5),
       front: at(tip + 4),
       transform: `translate(${x} ${y}) rotate(${(Math.atan2(dy, dx) * 180) / Math.PI})`,
       d: `M0 ${BROAD}Q${neck / 2} ${NECK + bend} ${neck} ${NECK}V${2 * NECK}L${tip} 0L${neck} ${-2 * NECK}V${-NECK}Q${neck / 2} ${bend - NECK} 0 ${-BROAD}Z`,
@@ -63,7 +64,7 @@
   <path class="rays" d={rays} transform="translate({red.x} {red.y})" fill="url(#{uid}-sun)" />
 {/if}
 {#each battle.orders.filter(({ fate }) => fate !== 'stays') as { seat, fate, hour } (seat)}
-  {const { tip, transform, d, from, to, front } = $derived(attackFrom(seat))}
+  {const { tip, transform, d, from, to, back, front } = $derived(attackFrom(seat))}
   {const repelled = $derived(fate === 'repelled' && !charging)}
   {const retreats = $derived(fate === 'attacks' && isOver && !battle.won)}
   {const army = $derived(cast.army(seat))}
@@ -73,7 +74,8 @@
     {#if repelled && !massed}<path class="cross" d="M{tip - 16} -10l20 20m0 -20l-20 20" />{/if}
   </g>
   {#if size > 0}
-    <g transform="translate({to.x} {to.y}) scale({size})">
+    {const { x, y } = $derived(retreats ? back : to)}
+    <g class={{ retreating: retreats }} style:transform="translate({x}px, {y}px) scale({size})">
       <g class="march" style:--x="{(from.x - to.x) / size}px" style:--y="{(from.y - to.y) / size}px">
         <Troops
           {army}
@@ -85,7 +87,7 @@
       </g>
     </g>
   {/if}
-  {#if massed && (repelled || retreats)}
+  {#if repelled && massed}
     <g transform="translate({front.x} {front.y}) scale({size})">
       <g class="sally" style:--x="{red.x - front.x}px" style:--y="{red.y - front.y}px">
         <Troops army={null} turned={!turned} pose={isOver ? 'cheering' : 'standing'} massed />
@@ -107,6 +109,9 @@
   }
   .march {
     animation: march var(--t-charge, var(--t-mark)) ease-in;
+  }
+  .retreating {
+    transition: transform var(--t-charge, var(--t-mark));
   }
   .sally {
     animation: march var(--t-seal) ease-out;

@@ -265,13 +265,17 @@ describe('the verdict of a battle in a series against the red army', () => {
     expect(screen.queryByText(score)).not.toBeNull();
   });
 
-  test('leads to the final score after the last battle, with a table for each battle whose record is available', async () => {
+  test('leads to the final score after the last battle, with a picture of each battle that opens its replay if its record is available', async () => {
     const line = await over(inSet(['blue', null, 'blue', 'red']));
     await fireEvent.click(screen.getByRole('button', { name: 'See the final score' }));
     await settled();
     line.take('record').answer({ ok: false, code: 'record-closed', params: {} });
     await giveRecord(line);
-    await waitFor(() => expect(screen.getAllByRole('table')).toHaveLength(3));
+    const battles = screen.getAllByRole<HTMLButtonElement>('button', { name: /(Won|Lost|Stopped)$/ });
+    await waitFor(() => expect(battles.map(({ disabled }) => disabled)).toEqual([true, false, false, false]));
+    const winners = battles.map((one) => one.querySelector('.aftermath').getAttribute('data-winner'));
+    expect(winners).toEqual(['blue', null, 'blue', 'red']);
+    expect(screen.queryByRole('table')).toBeNull();
     expect(screen.queryByRole('heading', { name: 'You beat the red army 2–1' })).not.toBeNull();
     expect(screen.queryByRole('button', { name: 'Ready' })).not.toBeNull();
   });

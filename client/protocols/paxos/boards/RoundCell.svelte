@@ -173,9 +173,13 @@
       0 0 0 2px var(--valley-deep),
       0 0 0 4px var(--on-valley);
   }
+  /* Most of its outline lies outside too, to leave room for the mistake's name. */
   .broke {
+    padding: 2px 1px;
     background: var(--fault-soft);
-    box-shadow: inset 0 0 0 3px var(--fault);
+    box-shadow:
+      inset 0 0 0 1px var(--fault),
+      0 0 0 2px var(--fault);
     color: var(--fault);
   }
   :global(.rounds.dense) .broke {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { innerHeight } from 'svelte/reactivity/window';
+  import { innerHeight, innerWidth } from 'svelte/reactivity/window';
   import { acceptorOf } from '#shared/engine/game/seats.ts';
   import { accountOf, type Account } from '#shared/protocols/paxos/account/account.ts';
   import { analyseGame } from '#shared/protocols/paxos/account/ballots.ts';
@@ -45,6 +45,8 @@
   type Props = BattleDawnProps<SessionIndex, Verdict, Account>;
   let { index, verdict, account, reader, summary, startedAt, predictions, isRed, retry, onrest, children }: Props =
     $props();
+
+  const MOST_ROUNDS = 5;
 
   // A different game creates a new component.
   const seat = untrack(() => reader.seat ?? null);
@@ -117,19 +119,20 @@
   });
   const { headline, battle, end } = $derived(other === null ? summary : summaryOf(other.account, reader));
 
-  /** The result is on screen, and not the reveal or a step of the explanation. */
-  const isResting = $derived(isRevealed && beat === undefined);
-  const laptop = new MediaQuery('(min-width: 62rem)');
-  /** How many rounds the result shows. In pixels: the height that the picture and the rest need, and that of a round. */
-  const most = $derived.by(() => {
-    const [taken, round] = laptop.current ? [500, 70] : [560, 70];
-    return Math.max(1, Math.floor(((innerHeight.current ?? 0) - taken) / round));
-  });
-
   const words = $derived.by(() => {
     if (shot?.type === 'moral') return moral;
     if (shot !== undefined) return revealShotWords(shot, dawn, summary.battle, predictions.length > 0, telling);
     return beat?.words ?? (whatIf ? whatIfAnswerWords(whatIf, telling) : takeaway);
+  });
+
+  /** The result is on screen, and not the reveal or a step of the explanation. */
+  const isResting = $derived(isRevealed && beat === undefined);
+  const laptop = new MediaQuery('(min-width: 62rem)');
+  let picture = $state<HTMLElement>();
+  /** How many rounds the result shows. They fold, one by one, until the picture is a third as high as it is wide. */
+  let most = $derived.by(() => (void [innerWidth.current, innerHeight.current, words], MOST_ROUNDS));
+  $effect(() => {
+    if (most > 1 && picture && 3 * picture.clientHeight < picture.clientWidth) most -= 1;
   });
 
   const turning = $derived.by(() => {
@@ -161,7 +164,7 @@
   data-scene={shot?.type}
 >
   {#if isResting && end}
-    <div class="picture"><Aftermath {...end} /></div>
+    <div class="picture" bind:this={picture}><Aftermath {...end} /></div>
   {/if}
   <div class="banner">
     {#if isRevealed}
@@ -193,7 +196,7 @@
           {...other ?? { index, verdict, account, part, predictions }}
           {reader}
           {most}
-          hidesOrders={!laptop.current}
+          dense={!laptop.current}
         />
       {/key}
     {:else}
@@ -288,9 +291,12 @@
     align-content: end;
     padding: 0 var(--s-3);
   }
+  .desk > :global(:first-child:not(.line)) {
+    margin-top: var(--s-1);
+  }
   .line {
     align-content: center;
-    min-height: 3.5rem;
+    min-height: 3rem;
     padding-block: var(--s-1);
     font: 600 var(--text-3) / 1.25 var(--font-display);
   }

@@ -20,19 +20,10 @@
     predictions?: BattleDawnProps['predictions'];
     /** How many rounds there is room for. */
     most?: number;
-    /** The picture has the armies' times, so a small screen may leave their orders to screen readers. */
-    hidesOrders?: boolean;
+    /** For a short screen: the rows are low, and the orders are left to the picture and to screen readers. */
+    dense?: boolean;
   }
-  let {
-    index,
-    verdict,
-    account,
-    reader,
-    part = null,
-    predictions = [],
-    most = 6,
-    hidesOrders = false,
-  }: Props = $props();
+  let { index, verdict, account, reader, part = null, predictions = [], most = 6, dense = false }: Props = $props();
 
   const generals = $derived(acceptorsOf(index.header.armies));
   const you = $derived(reader.seat ?? null);
@@ -53,10 +44,10 @@
       </div>
     </div>
     <div class="on-valley">
-      <RoundTable table={dawn.table} {generals} {you} only={resultRowsOf(dawn, account, part, most)} low />
+      <RoundTable table={dawn.table} {generals} {you} only={resultRowsOf(dawn, account, part, most)} low {dense} />
     </div>
   {/if}
-  <div class={{ hidden: hidesOrders }}>
+  <div class={{ hidden: dense }}>
     <ArmyOrders {dawn} telling={dawnNarrationFor(account, reader)} showsFates={account.isStopped !== true} />
   </div>
 </div>

@@ -37,7 +37,7 @@ export function summaryOf(account: Account, reader: Reader): GameSummary {
   const orders = sentences(ordersWords(account).map(cast.sentence));
   const headline = plain ? plainHeadline(account) : isStopped ? stoppedHeadline(account) : headlineOf(account, telling);
   const won = plain ? attacked !== null : account.won;
-  const winner = isStopped ? null : winnerShown(account, won);
+  const winner = isStopped ? null : winnerShown(account, reader, won, isFought);
   const battle = isFought ? battleFromOrders(account, winner === 'blue') : null;
   const unfought = isFought ? null : m.dawn_battle_unfought();
   const miss = {
@@ -74,9 +74,13 @@ export function summaryOf(account: Account, reader: Reader): GameSummary {
 }
 
 /** The side whose victory the pictures show. That is the side that scored, and in a game without a score, the one that would have. */
-function winnerShown({ winner, ending, isParted, fort }: Account, won: boolean): Winner {
+function winnerShown(account: Account, { header }: Reader, won: boolean, isFought: boolean): Winner {
+  const { winner, outcome, armies, isParted, fort } = account;
   if (winner !== undefined) return winner;
-  if (ending === 'proved') return null;
+  if (!isFought) return outcome === 'consensus' ? 'blue' : 'red';
+  // A lesson may end at the choice, and only its record says whether an attack was due.
+  const isUnrecorded = account.isStopped === null && (header === undefined || modeOf(header) === 'lesson');
+  if (isUnrecorded && outcome === 'consensus' && armies.every(({ value }) => value === null)) return null;
   // A fort falls to a majority, whatever the other armies do.
   return won && (!isParted || fort !== null) ? 'blue' : 'red';
 }

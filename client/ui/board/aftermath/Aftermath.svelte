@@ -13,7 +13,7 @@
   let { winner, armies, showsHours = true }: BattleEnd & { showsHours?: boolean } = $props();
 
   /** The width that the armies share, left of the red army. */
-  const FRONT = 264;
+  const FRONT = 260;
   /** The width of an army of two soldiers, and of three. More armies than fit are drawn smaller. */
   const NARROW = 52;
   const BROAD = 80;
@@ -40,7 +40,7 @@
   <svg class="aftermath" data-winner={winner} viewBox="0 0 420 140" preserveAspectRatio="xMidYMax">
     <path
       class="ridge"
-      d="M-900 100l500 -20l200 24l130 -34l90 26l70 -14l110 18l80 -22l70 14l90 -26l160 36l800 -20V150H-900z"
+      d="M-900 104Q-560 76 -220 104Q-90 70 30 100Q120 78 210 100Q320 68 440 98Q560 78 680 104H1300V150H-900z"
     />
     <path class="ground" d="{ground.d}V150H-900z" />
     <g transform="translate(346 {ground.right})"><RedArmy {winner} /></g>
@@ -64,7 +64,7 @@
   }
   text {
     fill: var(--slip);
-    font: 700 16px var(--font-display);
+    font: 700 15px var(--font-display);
     text-anchor: middle;
   }
   .repelled {

@@ -13,26 +13,41 @@
   }
   let { army, pose, isCamped, isBroad }: Props = $props();
 
+  /** The puffs over a burning army: x, y and radius. */
+  const SMOKE = [
+    [-4, -72, 13],
+    [-14, -88, 15],
+    [-32, -101, 18],
+    [-58, -112, 21],
+  ] as const;
+
   const places = $derived(isBroad ? [-24, 0, 24] : [-12, 13]);
 </script>
 
-{#if isCamped}<path class="tent" d="M-27 -3l23 -36l23 36zM-4 -39l-5 36M-4 -39l6 36" />{/if}
-<g class={['army', `a${army}`]} data-pose={pose}>
+{#if isCamped}<path class="tent" d="M-24 -2l24 -30l24 30zM0 -32l-5 30M0 -32l6 30" />{/if}
+<g class={[`a${army}`, pose]}>
   {#if pose === 'fallen'}
-    <path class="smoke" d="M-8 -30c-16 -22 8 -30 -8 -48s-2 -30 -22 -44h46c12 18 -10 26 0 44s-8 28 -2 48z" />
+    {#each SMOKE as [cx, cy, r] (cy)}<circle class="smoke" {cx} {cy} {r} />{/each}
     <path
       class="fire"
-      d="M-22 -4c-8 -16 4 -22 2 -34c6 4 8 8 9 14c6 -12 0 -24 10 -38c0 16 14 22 13 38c3 -2 5 -6 5 -12c10 12 10 22 5 32z"
+      d="M-25 -3c-10 -24 5 -32 2 -52c7 6 9 12 10 20c7 -18 0 -36 12 -56c0 24 16 34 15 56c3 -3 6 -9 6 -18c11 18 11 34 5 50z"
     />
-    <path class="fire core" d="M-11 -4c-4 -10 8 -16 10 -30c4 12 16 18 11 30z" />
-    <Standard {army} x={-24} height={44} lean={62} />
-    <Soldier {pose} x={isBroad ? -14 : -4} y={-3} />
-    {#if isBroad}<Soldier {pose} x={16} y={2} turned />{/if}
+    <path class="fire core" d="M-14 -3c-5 -18 10 -28 13 -52c5 22 20 32 14 52z" />
+    <g transform="scale(0.7)"><Standard {army} x={-38} height={66} lean={26} /></g>
+    <Soldier {pose} x={isBroad ? -17 : 0} y={-2} />
+    {#if isBroad}<Soldier {pose} x={22} y={-1} turned />{/if}
   {:else if pose === 'fleeing'}
-    <Standard {army} x={-18} height={62} lean={24} />
-    {#each places as x (x)}<Soldier {pose} {x} turned />{/each}
+    <g transform="scale(0.8)">
+      <Standard {army} x={-20} height={76} lean={12} />
+      {#each isBroad ? [-20, 16] : [-6] as x (x)}<Soldier {pose} {x} turned />{/each}
+    </g>
+  {:else if pose === 'slumped'}
+    <g transform="scale(0.8)">
+      <Standard {army} x={-24} height={72} lean={8} />
+      {#each places as x (x)}<Soldier {pose} {x} />{/each}
+    </g>
   {:else}
-    <Standard {army} x={-18} height={{ cheering: 88, standing: 76, slumped: 56 }[pose]} />
+    <Standard {army} x={-18} height={pose === 'cheering' ? 88 : 76} />
     {#each places as x (x)}<Soldier {pose} {x} />{/each}
   {/if}
 </g>
@@ -45,7 +60,7 @@
   }
   .smoke {
     fill: #0b070d;
-    opacity: 0.55;
+    opacity: 0.35;
   }
   .fire {
     fill: #e8552a;

@@ -14,13 +14,11 @@
     <path class="banner" d="M-36 12l30 -4l14 4l-8 2l10 5l-13 -1l2 4l-27 -2z" />
     <Soldier pose="fallen" x={-32} y={2} />
     <Soldier pose="fallen" x={38} y={12} turned />
-    <Soldier pose="fleeing" x={52} y={-2} />
+    <Soldier pose="fleeing" x={46} y={-4} />
   {:else if winner === 'red'}
     <path class="tent" d="M-58 -4l22 -34l22 34zM18 -4l26 -40l26 40z" />
-    <g class="triumph">
-      <path class="pole" d="M54 0V-102" />
-      <path class="banner" d="M54 -100c-24 -8 -40 8 -66 2s-44 -4 -66 2l20 18l-18 22c24 -8 42 -6 64 -2s42 -6 66 0z" />
-    </g>
+    <path class="pole" d="M54 0V-102" />
+    <path class="banner" d="M54 -100c-24 -8 -40 8 -66 2s-44 -4 -66 2l20 18l-18 22c24 -8 42 -6 64 -2s42 -6 66 0z" />
     <g transform="scale(1.12)">
       {#each [-46, -23, 0, 23, 46] as x, i (x)}<Soldier pose="cheering" {x} y={i % 2 === 0 ? 4 : 0} turned />{/each}
     </g>

@@ -20,7 +20,7 @@
 </script>
 
 <script lang="ts">
-  /** One soldier seen from the side, in the current colour. `turned`: he faces left. */
+  /** One soldier seen from the side, in the current colour. `turned`: the figure faces left. */
   let { pose, x, y = 0, turned = false }: { pose: Pose; x: number; y?: number; turned?: boolean } = $props();
 
   const shape = $derived(POSES[pose]);
@@ -33,7 +33,7 @@
 {/snippet}
 
 <g transform="translate({x} {y}) scale({turned ? -1 : 1} 1)">
-  <g class={pose} style:--rank={Math.abs(Math.round(x)) % 5}>
+  <g class={{ jumps: pose === 'cheering' }} style:--rank={Math.abs(Math.round(x)) % 5}>
     {#if 'spear' in shape}<path class="spear" d="{shape.spear}l-1.6 -2l1.8 -5l1.4 5z" />{/if}
     <g class="edge">{@render body()}</g>
     <g class="figure">{@render body()}</g>
@@ -46,7 +46,7 @@
     stroke-linejoin: round;
   }
   .edge {
-    --edge-width: 2.2px;
+    --edge-width: 1.5px;
     color: var(--slip);
   }
   .figure {
@@ -73,7 +73,7 @@
     stroke-width: 1.2;
   }
   @media (prefers-reduced-motion: no-preference) {
-    .cheering {
+    .jumps {
       animation: jump 0.3s calc(var(--rank) * 0.08s) 6 alternate;
     }
   }

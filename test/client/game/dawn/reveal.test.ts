@@ -12,16 +12,18 @@ import {
   dawnNarrationFor,
 } from '#client/protocols/paxos/judge/dawn-words.ts';
 import { mistakeWords } from '#client/protocols/paxos/judge/mistake-words.ts';
+import { resultRowsOf } from '#client/protocols/paxos/judge/result-rows.ts';
 import { revealTimelineOf } from '#client/protocols/paxos/judge/reveal.ts';
 import { summaryOf } from '#client/protocols/paxos/judge/summary.ts';
-import { takesCamp } from '#client/ui/board/battle.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { quorumOf, seatsOf } from '#shared/engine/game/seats.ts';
 import { TRICKS } from '#shared/engine/room/battle-set.ts';
 import { storySettings } from '#shared/engine/room/battle.ts';
 import { dawnSummaryOf } from '#shared/protocols/paxos/account/dawn.ts';
+import { haveArmiesWon } from '#shared/protocols/paxos/judge/battle.ts';
+import { review } from '#shared/protocols/paxos/judge/review.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
-import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { isProtocolEvent, readRecord } from '#shared/protocols/paxos/play/record.ts';
 import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
 import { foldRows } from '#shared/protocols/paxos/table/table.ts';
 import { correctGames, example, judged, wildGames, withEvents } from '../../../shared/protocols/paxos/table/games.ts';
@@ -58,6 +60,17 @@ test('the end-of-game animation is the same for every seat, lasts at most 17 s, 
   expect(types).toEqual(new Set(['fog', 'row', 'link', 'charge']));
 });
 
+test('the result shows the first round that chose each time, however little room it has', () => {
+  const broken = wildGames()
+    .map((record) => revealed(record))
+    .filter(({ account }) => account.outcome === 'broken');
+  expect(broken.length).toBeGreaterThan(5);
+  for (const { account, dawn } of broken) {
+    const chosen = resultRowsOf(dawn, account, null, 1).flatMap(({ verdict, value }) => (verdict ? value : []));
+    expect(new Set(chosen)).toEqual(new Set(account.chosen.map(({ value }) => value)));
+  }
+});
+
 describe('the attack at dawn', () => {
   /** A battle in which 07:00 is chosen, and the armies then attack at these times. */
   function attackingAt(times) {
@@ -74,27 +87,32 @@ describe('the attack at dawn', () => {
     armies === 0 ? [[]] : splitsOf(armies - 1).flatMap((rest) => TIMES.map((time) => [time, ...rest]));
 
   test.each([3, 4, 5])(
-    'takes the camp whenever a majority of %i armies attacks together, however they split',
+    'takes the camp only if the score’s rule gives %i armies the win, however they split',
     (armies) => {
       for (const times of splitsOf(armies)) {
-        const { account, dawn, summary, telling, lines } = revealed(attackingAt(times));
-        const isTaken = times.some((time) => time && times.filter((one) => one === time).length >= quorumOf(armies));
-        expect(takesCamp(summary.battle), String(times)).toBe(isTaken);
-        expect(/t(ake|ook) the camp/.test(lines.join()), String(times)).toBe(isTaken);
-        if (!isTaken || account.won) continue;
-        expect(lines.at(-1), String(times)).toMatch(/took the camp.* scores\.$/);
+        const record = attackingAt(times);
+        const { referee } = review(record.header, record.events.filter(isProtocolEvent));
+        const won = haveArmiesWon(referee);
+        const { dawn, summary, telling, lines } = revealed(record);
+        expect([summary.end.winner, summary.battle.won], String(times)).toEqual([won ? 'blue' : 'red', won]);
+        expect(/t(ake|ook) the camp/.test(lines.join()), String(times)).toBe(won);
+        const hasMajority = times.some(
+          (time) => time && times.filter((one) => one === time).length >= quorumOf(armies),
+        );
+        if (!hasMajority || won) continue;
+        expect(lines.at(-1), String(times)).toMatch(/attacked together.* so the red army wins\.$/);
         expect(dawnCaptionsOf(dawn, telling).at(-1).words, String(times)).toMatch(/, which was never chosen, /);
       }
     },
   );
 
   test.each([
-    [['11:00', '11:00', '06:00'], 'armies 1 and 2 took the camp, but army 3 was lost, so the red army scores.'],
+    [['11:00', '11:00', '06:00'], 'armies 1 and 2 attacked together, but army 3 was lost, so the red army wins.'],
+    [['07:00', '11:00', '07:00'], 'armies 1 and 3 attacked together, but army 2 was lost, so the red army wins.'],
     [
-      ['07:00', '11:00', '07:00'],
-      'armies 1 and 3 took the camp, but the fleeing red army destroyed army 2, and so it scores.',
+      ['11:00', '11:00', null],
+      'armies 1 and 2 attacked together by luck. 11:00 was never chosen, so the red army wins.',
     ],
-    [['11:00', '11:00', null], 'armies 1 and 2 took the camp by luck. 11:00 was never chosen, so the red army scores.'],
     [['06:00', '07:00', '11:00'], 'army 3 attacked alone at 11:00, and was lost.'],
     [['06:00', '06:00', '07:00', '07:00'], 'armies 3 and 4 attacked without a majority at 07:00, and were lost.'],
   ])('at %j is a defeat, and its last line says why', (times, line) => {
@@ -117,6 +135,7 @@ test.each([
 
   const { dawn, summary, shots, lines } = revealed(record, 'P1');
   expect(summary.battle).toBeNull();
+  expect([summary.end.winner, summary.end.armies.map(({ hour }) => hour ?? null)]).toEqual(['blue', known]);
   expect(dawn.knowledge.map(({ value }) => value)).toEqual(known);
   expect(shots.slice(-2).map(({ type }) => type)).toEqual(['known', 'moral']);
   expect(lines.at(-2)).toBe(line);
@@ -125,7 +144,7 @@ test.each([
 test('the stubborn officer’s scene ends with two officers who know different times', () => {
   const { header, events } = example('story-stubborn');
   const { summary, lines } = revealed({ header: { ...header, story: 'stubborn-officer' }, events }, 'P1');
-  expect(summary.battle).toBeNull();
+  expect([summary.battle, summary.end.winner]).toEqual([null, 'red']);
   expect(lines.at(-2)).toBe('You had proof of 06:00. Officer 2 had proof of 07:00. Nobody had told army 3 yet.');
 });
 
@@ -220,6 +239,7 @@ test.each(['captures', 'random'])(
     );
     const { winner } = table.room.state.versus;
     expect(summary.headline.words).toMatch(winner === 'red' ? /^Out of time: Rosa held out/ : /^Consensus reached/);
+    expect(summary.end.winner).toBe(winner);
     expect(winner).toBe(tactic === 'captures' ? 'red' : 'blue');
   },
 );
