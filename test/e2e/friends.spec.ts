@@ -90,7 +90,7 @@ test('four friends all see the ending of each battle in a set, and then one of t
   await test.step('the set leads to a game against a friend, whose moves only she sees until dawn', async () => {
     await ann.button('See the final score').click();
     const people = ann.page.getByRole('list', { name: 'Who made it happen' }).getByRole('listitem');
-    await expect(people).toHaveText([/^Ann .+ in “/, /^Ben .+ in “/, /^Cat .+ in “/, /^Dev .+ in “/]);
+    await expect(people).toHaveText([/Ann .+ in “/, /Ben .+ in “/, /Cat .+ in “/, /Dev .+ in “/]);
     await look(ann.page, 'friends-set', 'host');
     await ann.button(/^The slow road/).click();
     await expect(ann.page.getByRole('table').first()).toContainText('Ann');

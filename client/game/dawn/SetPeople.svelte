@@ -19,7 +19,7 @@
   /** The people who played a set, each with a portrait that shows how it ended. */
   let { people, winner }: { people: readonly SetPlayer[]; winner: Winner } = $props();
 
-  const pose = $derived(winner === 'blue' ? 'cheering' : 'standing');
+  const pose = $derived(winner === null ? 'standing' : winner === 'blue' ? 'cheering' : 'slumped');
 </script>
 
 <ul class={{ many: people.length > 4 }} aria-label={m.dawn_credits()}>
@@ -27,10 +27,10 @@
     <li>
       <div class="portrait">
         <Sky {winner}>
-          <svg viewBox="-36 -72 72 76" preserveAspectRatio="xMidYMax">
+          <svg viewBox="-39 -78 78 82" preserveAspectRatio="xMidYMax">
             <path d="M-400 -2H400V9H-400z" />
-            <Standard {army} x={-20} height={winner === 'red' ? 56 : 68} />
-            <g class="a{army}"><Soldier pose={winner === 'red' ? 'slumped' : pose} x={6} /></g>
+            <g transform="scale(0.7)"><Standard {army} x={-24} height={winner === 'red' ? 76 : 102} /></g>
+            <g class="a{army}"><Soldier {pose} x={6} /></g>
           </svg>
         </Sky>
       </div>
@@ -92,7 +92,7 @@
       text-align: center;
     }
     .portrait {
-      height: min(17rem, 34vh);
+      height: min(20rem, 38vh);
     }
     .many .portrait {
       height: min(8rem, 15vh);

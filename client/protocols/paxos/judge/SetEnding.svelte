@@ -189,7 +189,7 @@
       gap: var(--s-4);
     }
     .picture {
-      height: 7rem;
+      height: 8rem;
     }
     .title {
       gap: var(--s-1);
