@@ -93,7 +93,7 @@ test('four friends all see the ending of each battle in a set, and then one of t
     await expect(people).toHaveText([/Ann .+ in “/, /Ben .+ in “/, /Cat .+ in “/, /Dev .+ in “/]);
     await look(ann.page, 'friends-set', 'host');
     await ann.button(/^The slow road/).click();
-    await expect(ann.page.getByRole('table').first()).toContainText('Ann');
+    await expect(ann.page.getByRole('table', { name: 'Notebooks' })).toContainText('Ben');
     await ann.page.goBack();
     for (const friend of friends) await idle(friend, true);
     await expect(ann.page.getByText(/^That was Paxos/)).toBeVisible();

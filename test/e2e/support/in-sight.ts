@@ -14,7 +14,8 @@ const CONTROLS = 'button, a[href], input, select, textarea, summary';
 const UNIT = /\p{Script=Han}|[\p{Script=Latin}\p{N}][^\s\p{Script=Han}]*/gu;
 
 /** A seat's or a dawn's picture, letter, notebook and buttons. Its other words are prose. */
-export const NOT_PROSE = '.board :is(.camps, .rounds, .letter), .board + ul, article, section:has(> dl), button, a';
+export const NOT_PROSE =
+  '.board :is(.camps, .rounds, .letter), .board + ul, .aftermath, article, section:has(> dl), button, a';
 
 export const wordsIn = (text: string): number => text.match(UNIT)?.length ?? 0;
 
