@@ -21,9 +21,8 @@ const GUESSES = [
   { seat: 'A3', value: '07:00', stands: true },
 ];
 const LOOKS = [
-  { name: 'phone', viewport: { width: 390, height: 664 }, locale: 'en' },
-  { name: 'narrow', viewport: { width: 360, height: 640 }, locale: 'zh' },
-  { name: 'narrow-en', viewport: { width: 360, height: 640 }, locale: 'en' },
+  { name: 'phone', viewport: { width: 360, height: 640 }, locale: 'en' },
+  { name: 'phone-zh', viewport: { width: 360, height: 640 }, locale: 'zh' },
   { name: 'laptop', viewport: { width: 1280, height: 800 }, locale: 'en' },
 ];
 

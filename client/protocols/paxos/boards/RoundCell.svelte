@@ -245,7 +245,7 @@
       font-weight: 400;
       letter-spacing: -0.04em;
     }
-    :global(.rounds.many) .link {
+    :global(.rounds:is(.many, .dense)) .link {
       box-shadow:
         inset 0 0 0 1px var(--valley-deep),
         0 0 0 2px var(--valley-deep),

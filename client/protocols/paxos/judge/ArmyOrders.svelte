@@ -106,6 +106,13 @@
     .many li p > * {
       white-space: normal;
     }
+    /* The table needs the room, so only a source that is a fault stays in sight. */
+    .many .muted {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      clip-path: inset(50%);
+    }
   }
   @media (min-width: 62rem) {
     li {

@@ -85,10 +85,8 @@
       />
     {/snippet}
   </Board>
-  {#if turning === undefined}
-    <div class={{ ahead: stage !== 'orders' || !isOver }}>
-      <ArmyOrders {dawn} telling={dawnNarrationFor(account, reader)} showsFates={false} />
-    </div>
+  {#if turning === undefined && stage === 'orders' && isOver}
+    <ArmyOrders {dawn} telling={dawnNarrationFor(account, reader)} showsFates={false} />
   {/if}
 </div>
 
@@ -97,8 +95,5 @@
     display: grid;
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     height: 100%;
-  }
-  .ahead {
-    visibility: hidden;
   }
 </style>

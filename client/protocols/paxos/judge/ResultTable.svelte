@@ -57,7 +57,7 @@
     --gutter: 4.25rem;
   }
   .names {
-    padding: 2px 4px 2px var(--gutter);
+    padding: 0 4px 0 var(--gutter);
   }
   .names :global(li) {
     display: grid;
@@ -65,6 +65,10 @@
     align-content: start;
     gap: 1px;
     padding-inline: 1px;
+  }
+  /* A cell's outline needs this gap above the row's verdict. */
+  .result :global(.dense tr) {
+    row-gap: 2px;
   }
   @media (min-width: 62rem) {
     .result {

@@ -27,7 +27,7 @@ export function resultRowsOf(dawn: DawnSummary, account: Account, part: PlayerDe
     ({ n }) => [strike?.n, overtaken?.n, unaware?.pair.n].includes(n),
     ({ blow, cells }) => blow !== undefined || cells.some((cell) => cell.blow),
     (row) => countCells(row, 'accepted') > 0,
-    (row) => table.length <= most || row === table.at(-1),
+    (row) => table.length <= most || (row === table.at(-1) && !table.some(isNamed)),
   ];
   const ranked = new Set(tests.flatMap((test) => table.filter(test)));
   return [...ranked].slice(0, Math.max(most, table.filter(isNamed).length));
