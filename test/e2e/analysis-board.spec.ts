@@ -80,8 +80,8 @@ test('the example game of two crossing proposals can be re-entered on an empty r
 test('a letter that is lost on the board changes the chosen time @picture @ci', async ({ page }) => {
   await page.goto('/replay/story-crossing?at=24');
   await page.getByRole('button', { name: /^promise #2.*from general 3/ }).click();
-  await page.getByRole('button', { name: /^What if general 3’s .* had been lost/ }).click();
-  await expect(page.locator('.result')).toContainText(/had been lost\? Consensus reached: 06:00/);
+  await page.getByRole('button', { name: /^What if general 3’s .* had been captured/ }).click();
+  await expect(page.locator('.result')).toContainText(/had been captured\? Consensus reached: 06:00/);
   await page.keyboard.press('End');
   await expect(page.locator('.caption')).toContainText('In round #3, general 1 reported 06:00');
   await picture('side-line', page);

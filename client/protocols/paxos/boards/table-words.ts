@@ -73,7 +73,7 @@ const BLOWS: Readonly<Record<TrickAction, () => string>> = {
   late: m.cell_late,
   'copied-promise': m.cell_copied_promise,
   'copied-proposal': m.cell_copied_proposal,
-  'lost-prepare': m.cell_lost_prepare,
+  'lost-prepare': () => redMoveWords({ move: 'capture', kind: 'prepare' }),
   'lost-acceptance': m.cell_reply_captured,
   raid: m.cell_raided,
 };
