@@ -1,8 +1,8 @@
 /** The red army's view, folded from its own log: walking and captured messengers, but never their letters' content. */
-import { RED_MOVES, redMoveIn } from '#shared/engine/game/commands.ts';
+import { RED_MOVE_MS, RED_MOVES, redMoveIn } from '#shared/engine/game/commands.ts';
 import type { RedEvent } from '#shared/engine/game/redact.ts';
-import { CALM_VALLEY } from '#shared/engine/game/network.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
+import { messengerKey } from '#shared/engine/game/state.ts';
 
 export interface SeenMessenger {
   readonly key: string;
@@ -12,7 +12,12 @@ export interface SeenMessenger {
   readonly to: Seat;
   /** When it set out. */
   readonly left: number;
-  /** The estimated progress (`gone`, 0 to 1) at game time `since`. From then on the messenger walks or stands. */
+  /** How long it is expected to walk. */
+  readonly walk: number;
+  /**
+   * The estimated progress (`gone`, 0 to 1) at game time `since`. From then on the messenger walks, unless it is `held`.
+   * During a hold that ends by itself, `since` lies ahead.
+   */
   readonly since: number;
   readonly gone: number;
   readonly held: boolean;
@@ -27,10 +32,13 @@ export interface MessengerUpdate {
 /** Mutated in place by its single owner. */
 export interface RedView {
   readonly walkers: Map<string, SeenMessenger>;
-  captured: number;
+  /** The keys of the messengers that were captured. */
+  readonly captured: Set<string>;
   /** How much of its allowance the red army has used. What the valley does by itself costs nothing. */
   spent: number;
   arrived: number;
+  /** How long the latest messengers walked, of those that nobody stopped. */
+  walks: readonly number[];
   /** The game time at which each messenger was first captured, held or slowed. */
   readonly stops: Map<string, number>;
   news: MessengerUpdate | null;
@@ -39,7 +47,16 @@ export interface RedView {
 }
 
 export function newRedView(): RedView {
-  return { walkers: new Map(), captured: 0, spent: 0, arrived: 0, stops: new Map(), news: null, raided: new Map() };
+  return {
+    walkers: new Map(),
+    captured: new Set(),
+    spent: 0,
+    arrived: 0,
+    walks: [],
+    stops: new Map(),
+    news: null,
+    raided: new Map(),
+  };
 }
 
 export function applyRedEvent(state: RedView, event: RedEvent): void {
@@ -48,31 +65,34 @@ export function applyRedEvent(state: RedView, event: RedEvent): void {
   switch (event.type) {
     case 'departed': {
       const { letter, copy, from, to, at } = event;
-      const key = `${letter} ${copy}`;
-      state.walkers.set(key, { key, letter, copy, from, to, left: at, since: at, gone: 0, held: false, slowed: false });
+      const key = messengerKey(event);
+      const start = { left: at, walk: usualWalk(state), since: at, gone: 0, held: false, slowed: false };
+      state.walkers.set(key, { key, letter, copy, from, to, ...start });
       return;
     }
     case 'diverted': {
-      const before = state.walkers.get(`${event.letter} ${event.copy}`);
+      const before = state.walkers.get(messengerKey(event));
       if (before === undefined) return;
-      const held = event.held || move === 'hold';
-      const { at } = event;
-      // A held messenger is released. A walking messenger that is not held now is only slowed.
-      const slowed = !held && !before.held;
-      const walker = { ...before, since: at, gone: estimateProgress(before, at), held, slowed };
+      const { at, held } = event;
+      const isTimed = move === 'hold';
+      const since = isTimed ? Math.max(at, before.since) + RED_MOVE_MS.hold : at;
+      const what = held || isTimed ? 'held' : before.held ? 'goes' : 'slowed';
+      const walker = { ...before, since, gone: estimateProgress(before, at), held, slowed: what === 'slowed' };
       noteStop(state, walker, at);
       state.walkers.set(walker.key, walker);
-      state.news = { what: held ? 'held' : slowed ? 'slowed' : 'goes', walker };
+      state.news = { what, walker };
       return;
     }
     case 'delivered':
     case 'captured': {
-      const walker = state.walkers.get(`${event.letter} ${event.copy}`);
-      if (event.type === 'captured') state.captured += 1;
+      const key = messengerKey(event);
+      const walker = state.walkers.get(key);
+      if (event.type === 'captured') state.captured.add(key);
       else state.arrived += 1;
       if (walker === undefined) return;
       if (event.type === 'captured') noteStop(state, walker, event.at);
-      state.walkers.delete(walker.key);
+      if (!state.stops.has(key)) state.walks = [...state.walks, event.at - walker.left].slice(-WALKS_KEPT);
+      state.walkers.delete(key);
       state.news = { what: event.type, walker };
       return;
     }
@@ -98,13 +118,19 @@ export function stopsBefore({ stops }: RedView, time: number): number {
   return [...stops.values()].filter((at) => at < time).length;
 }
 
-/** The longest that a messenger usually walks, in milliseconds of game time. */
-const [, WALK_MS] = CALM_VALLEY.walk;
+/** The walking time that is assumed until a letter has arrived, in milliseconds of game time. */
+const FIRST_GUESS_MS = 4000;
+const WALKS_KEPT = 9;
+
+/** The red army isn't told the messengers' pace, so it goes by the median of the walks that it has seen. */
+function usualWalk({ walks }: RedView): number {
+  return Math.max(1, walks.toSorted((a, b) => a - b)[Math.floor(walks.length / 2)] ?? FIRST_GUESS_MS);
+}
+
 /** The cap on estimated progress. An arrival is not known until it happens. */
 const SHORT_OF_CAMP = 0.85;
 
-/** Estimates a messenger's progress. Its real pace is not known. */
-export function estimateProgress({ since, gone, held }: SeenMessenger, now: number, walk = WALK_MS): number {
+export function estimateProgress({ since, gone, held, walk }: SeenMessenger, now: number): number {
   if (held) return gone;
   return Math.min(SHORT_OF_CAMP, gone + Math.max(0, now - since) / walk);
 }

@@ -1,154 +1,269 @@
-<script lang="ts" module>
-  import type { BoardFlight } from '../../ui/board/layout.ts';
-  import type { LetterFace } from '../../ui/words/protocol-words.ts';
-
-  export interface MessengerInFlight extends BoardFlight {
-    readonly letter: string;
-    readonly copy: number;
-    readonly held: boolean;
-    /** How its walk is going: "held for 3 s". */
-    readonly state: string;
-    /** Without a face, the letter is sealed. */
-    readonly face?: LetterFace;
-    /** The valley is going to capture it. */
-    readonly doomed?: boolean;
-  }
-</script>
-
 <script lang="ts">
   import type { Seat } from '#shared/engine/game/seats.ts';
-  import Badge from '../../ui/parts/Badge.svelte';
-  import { useCast } from '../../ui/parts/cast.ts';
-  import { placeInLanes, type LanePlacement } from './lanes.ts';
   import { m } from '#messages';
+  import type { Point } from '../../ui/board/hill.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import Envelope from './Envelope.svelte';
+  import { messengerWords, type MessengerInFlight } from './messenger.ts';
+  import { placeMessengers, redCampOf, roadThrough, strideOf, type Road } from './roads.ts';
+  import Trail from './Trail.svelte';
 
+  /**
+   * The letters in the valley. Each runs out from its sender, walks slowly across a button that stands still, and then
+   * runs on to its addressee or is dragged off to the red camp.
+   */
   interface Props {
     far: readonly Seat[];
     near: readonly Seat[];
+    down: readonly Seat[];
     messengers: readonly MessengerInFlight[];
+    /** What became of a messenger that has gone. */
+    wasCaptured: (key: string) => boolean;
     /** The selected messenger. Null if a tap acts at once, so that none is ever selected. */
     picked: string | null | undefined;
-    /** Screen readers announce each one as it sets out. */
-    announced: boolean;
-    label: (messenger: MessengerInFlight) => string;
     onpick: (messenger: MessengerInFlight, event: MouseEvent) => void;
   }
-  let { far, near, messengers, picked, announced, label, onpick }: Props = $props();
+  let { far, near, down, messengers, wasCaptured, picked, onpick }: Props = $props();
 
-  const SEALED = { width: 60, height: 58 };
-  const SEALED_WIDE = { width: 92, height: 64 };
-  const OPEN = { width: 100, height: 58 };
+  interface Figure {
+    readonly messenger: MessengerInFlight;
+    readonly spot: Point;
+    readonly road: Road;
+    /** Where it came from: its sender's gate, or the letter that it is a copy of. */
+    readonly origin: Point;
+    /** Set once it has gone, with the time until which that is shown, on the clock of `performance.now()`. */
+    readonly end?: { readonly isCaptured: boolean; readonly until: number };
+  }
+
+  /** The sizes of a letter and of its spot, in pixels. */
+  const SIZES = {
+    sealed: { letter: { width: 60, height: 42 }, spot: { width: 66, height: 68 } },
+    named: { letter: { width: 80, height: 54 }, spot: { width: 112, height: 92 } },
+    open: { letter: { width: 98, height: 54 }, spot: { width: 104, height: 70 } },
+  };
+  /** The smallest valley in which sealed letters have room for names. */
+  const ROOMY = { width: 800, height: 400 };
+  /** For how long a delivery and a capture are shown, in milliseconds. */
+  const END_MS = { delivery: 700, capture: 2400 };
 
   const cast = useCast();
 
   let width = $state(0);
   let height = $state(0);
-  let before: LanePlacement | undefined;
+  let before = { shape: '', figures: [] as readonly Figure[] };
 
-  const size = $derived(
-    messengers[0]?.face !== undefined ? OPEN : width >= 2 * far.length * SEALED_WIDE.width ? SEALED_WIDE : SEALED,
-  );
-  const { scale, points } = $derived.by(() => {
-    before = placeInLanes({ far, near, width: width || 390, height: height || 240 }, size, messengers, before);
-    return before;
+  const layout = $derived({ far, near, width: width || 390, height: height || 240 });
+
+  const { kind, scale, figures } = $derived.by(() => {
+    const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
+    const [first = before.figures[0]?.messenger] = messengers;
+    const kind = first?.face ? 'open' : isRoomy ? 'named' : 'sealed';
+    const shape = `${width} ${height} ${kind}`;
+    const earlier = shape === before.shape ? before.figures : [];
+    const ended = earlier.flatMap(ending);
+    const kept = new Map(
+      earlier.flatMap(({ messenger, spot, end }) =>
+        end && end.until < performance.now() ? [] : [[messenger.key, spot]],
+      ),
+    );
+    const { scale, spots } = placeMessengers(layout, SIZES[kind].spot, messengers, kept);
+    const walking = messengers.flatMap((messenger): Figure[] => {
+      const spot = spots.get(messenger.key);
+      if (spot === undefined) return [];
+      const road = roadThrough(layout, messenger, spot);
+      const original = earlier.find((one) => one.messenger.letter === messenger.letter);
+      const own = earlier.find((one) => one.messenger.key === messenger.key);
+      return [{ messenger, spot, road, origin: own?.origin ?? original?.spot ?? road.from }];
+    });
+    before = { shape, figures: [...walking, ...ended] };
+    return { kind, scale, figures: before.figures } as const;
   });
 
-  /** One sender's letters differ by their addressees, and the replies by their senders. */
-  function nameOn({ from, to }: MessengerInFlight): string {
-    const nameOf = (seat: Seat): string => cast.player(seat) ?? m.red_bot();
-    return far.includes(from) ? nameOf(from) : m.red_to({ name: nameOf(to) });
+  /** The figure with its end, for as long as that is shown. Nothing if its messenger is still walking. */
+  function ending(figure: Figure): readonly Figure[] {
+    const { key } = figure.messenger;
+    if (messengers.some((one) => one.key === key)) return [];
+    if (figure.end !== undefined) return figure.end.until < performance.now() ? [] : [figure];
+    const isCaptured = wasCaptured(key);
+    return [{ ...figure, end: { isCaptured, until: performance.now() + END_MS[isCaptured ? 'capture' : 'delivery'] } }];
+  }
+
+  const { letter, spot: room } = $derived(SIZES[kind]);
+  const slack = $derived({ width: room.width - letter.width, height: room.height - letter.height });
+
+  const colourOf = ({ from }: MessengerInFlight): string =>
+    `var(--army-${cast.army(from)}-on-valley, var(--on-valley-2))`;
+
+  /** A figure's place and colour, and the offsets from there between which its animations run. */
+  function styleOf({ messenger, spot, road, origin, end }: Figure): string {
+    // A letter for a raided camp is captured at that camp.
+    const goal = end?.isCaptured && !down.includes(messenger.to) ? redCampOf(layout) : road.to;
+    const offset = ({ x, y }: Point): string => `${(x - spot.x) / scale}px, ${(y - spot.y) / scale}px`;
+    const stride = strideOf(road, slack, messenger.progress);
+    return `left: ${spot.x}px; top: ${spot.y}px; --sender: ${colourOf(messenger)};
+      --start: ${offset(origin)}; --goal: ${offset(goal)}; --stride: ${stride.x}px, ${stride.y}px`;
+  }
+
+  function label(messenger: MessengerInFlight): string {
+    const state = messenger.held ? m.red_held() : messenger.slowed && m.red_slowed();
+    return [messengerWords(messenger, cast), state].filter(Boolean).join(m.list_comma());
   }
 </script>
 
-<div aria-live={announced ? 'polite' : 'off'} bind:clientWidth={width} bind:clientHeight={height}>
-  {#each messengers as messenger (messenger.key)}
-    {const { key, from, to, copy, held, doomed, face } = $derived(messenger)}
-    <button
-      class={['messenger', face === undefined && (far.includes(to) ? 'up' : 'down'), { held, doomed }]}
-      aria-pressed={picked === null ? undefined : key === picked}
-      style:left="{points.get(key)?.x}px"
-      style:top="{points.get(key)?.y}px"
-      style:width="{size.width - 4}px"
-      style:height="{size.height - 4}px"
-      style:transform="translate(-50%, -50%) scale({scale})"
-      onclick={(event) => onpick(messenger, event)}
-    >
-      <span class="hidden">{label(messenger)}</span>
-      {#if face === undefined}
-        <b class="one-line" aria-hidden="true" data-cuts>
-          {nameOn(messenger)}
-        </b>
-      {/if}
-      <span class="way" aria-hidden="true"><Badge seat={from} />›<Badge seat={to} /></span>
-      {#if face !== undefined}
-        <b aria-hidden="true" data-cuts>{face.title}</b><span aria-hidden="true" data-cuts>{face.detail}</span>
-      {/if}
-      {#if copy > 1}<b class="copy" aria-hidden="true">×{copy}</b>{/if}
-    </button>
+<div
+  class="messengers no-outline"
+  role="group"
+  aria-label={m.red_letters()}
+  tabindex="-1"
+  style:--scale={scale}
+  style:--room-width="{room.width}px"
+  style:--room-height="{room.height}px"
+  style:--slack="{slack.height / 2}px {slack.width / 2}px"
+  style:--delivery="{END_MS.delivery}ms"
+  style:--capture="{END_MS.capture}ms"
+  bind:clientWidth={width}
+  bind:clientHeight={height}
+>
+  <svg {width} {height} aria-hidden="true">
+    {#each figures as { messenger, road, end } (messenger.key)}
+      <g class={end && (end.isCaptured ? 'captured' : 'delivered')} style:--colour={colourOf(messenger)}>
+        <Trail {road} progress={end?.isCaptured === false ? 1 : messenger.progress} isStopped={messenger.held} />
+      </g>
+    {/each}
+  </svg>
+  {#each figures.filter(({ end }) => end) as figure (figure.messenger.key)}
+    <div class={['spot', figure.end?.isCaptured ? 'captured' : 'delivered']} style={styleOf(figure)} aria-hidden="true">
+      {#if figure.end?.isCaptured}<Icon name="close" />{/if}
+      <span class="letter"><Envelope messenger={figure.messenger} isNamed={kind === 'named'} /></span>
+    </div>
   {/each}
+  <div aria-live={picked === null ? 'polite' : 'off'}>
+    {#each figures.filter(({ end }) => !end) as figure (figure.messenger.key)}
+      {const { messenger } = $derived(figure)}
+      <button
+        class="spot messenger bare-button"
+        aria-pressed={picked === null ? undefined : messenger.key === picked}
+        style={styleOf(figure)}
+        onclick={(event) => onpick(messenger, event)}
+      >
+        <span class="hidden">{label(messenger)}</span>
+        <span class="letter"><Envelope {messenger} isNamed={kind === 'named'} /></span>
+      </button>
+    {/each}
+  </div>
 </div>
 
 <style>
-  div {
+  .messengers,
+  svg {
     position: absolute;
     inset: 0;
   }
-  /* Sizes are in pixels, as the lanes are. */
-  button {
+  g {
+    --sender: var(--colour);
+  }
+  .spot {
     position: absolute;
-    display: grid;
-    align-content: center;
+    width: var(--room-width);
+    height: var(--room-height);
     padding: 0;
-    border: 2px solid var(--line);
-    border-radius: var(--r-paper);
-    background: var(--slip);
-    box-shadow: 0 0 10px rgb(244 207 124 / 0.35);
-    font-size: var(--text-1);
-    white-space: nowrap;
-    cursor: pointer;
-    transition:
-      left var(--t-seal),
-      top var(--t-seal);
+    transform: translate(-50%, -50%) scale(var(--scale));
   }
-  button > * {
-    line-height: 1.1;
+  /* In a crowded valley a letter may lie on a hill, where it must take the tap instead of the camp. */
+  button {
+    z-index: 2;
+    touch-action: manipulation;
   }
-  .up {
-    border-radius: 16px 16px 2px 2px;
-  }
-  .down {
-    border-radius: 2px 2px 16px 16px;
-  }
-  .way {
-    display: flex;
-    align-items: center;
-    justify-content: center;
-    gap: 1px;
-  }
-  .way :global(.badge) {
-    width: 22px;
-    height: 22px;
-  }
-  .held {
-    border: 2px dashed var(--ink);
-    background: var(--sunk);
-  }
-  .doomed {
-    border-color: var(--red-on-valley);
-    background: var(--violation-soft);
-  }
-  [aria-pressed='true'] {
-    box-shadow: 0 0 0 4px var(--red-on-valley);
+  .letter {
+    position: absolute;
+    inset: var(--slack);
+    border-radius: 4px;
+    pointer-events: none;
   }
   button:focus-visible {
-    outline-color: var(--on-valley);
+    outline: none;
   }
-  .copy {
+  button:focus-visible .letter {
+    outline: 3px solid var(--on-valley);
+    outline-offset: 2px;
+  }
+  [aria-pressed='true'] .letter {
+    box-shadow: 0 0 0 4px var(--red-on-valley);
+  }
+  @media (hover: hover) {
+    button:hover .letter {
+      box-shadow: 0 0 0 3px var(--red-on-valley);
+    }
+  }
+  .delivered {
+    animation: fade var(--delivery) ease-in forwards;
+  }
+  /* A capture leaves a cross where the letter was, at the end of a road that has turned red. */
+  .captured {
+    color: var(--red-on-valley);
+    animation: fade var(--capture) ease-in forwards;
+  }
+  g.captured {
+    --sender: var(--red-on-valley);
+  }
+  g.captured :global(.rest) {
+    display: none;
+  }
+  .captured > :global(.icon) {
     position: absolute;
-    top: -6px;
-    right: -2px;
-    padding: 0 2px;
-    background: var(--action);
-    color: var(--on-action);
+    z-index: 1;
+    inset: 0;
+    width: 44px;
+    height: 44px;
+    margin: auto;
+    filter: drop-shadow(0 0 1px var(--valley-deep)) drop-shadow(0 0 1px var(--valley-deep));
+    animation: stamp var(--t-move) var(--ease);
+  }
+  .captured :global(.envelope) {
+    border-color: var(--red-on-valley);
+    background: #8a1d2b;
+    box-shadow: 0 0 16px var(--red-on-valley);
+    color: var(--on-valley);
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    .letter {
+      transform: translate(var(--stride));
+      /* The game's clock is read this often. */
+      transition: transform 250ms linear;
+    }
+    button :global(.envelope) {
+      animation: set-out var(--t-seal) ease-out;
+    }
+    .delivered .letter {
+      animation: run-on var(--t-seal) ease-in forwards;
+    }
+    .captured .letter {
+      animation: run-on 1s 0.4s ease-in-out forwards;
+    }
+  }
+  @media (prefers-reduced-motion: reduce) {
+    .delivered .letter {
+      display: none;
+    }
+  }
+  @keyframes set-out {
+    from {
+      transform: translate(var(--start)) scale(0.3);
+    }
+  }
+  @keyframes run-on {
+    to {
+      transform: translate(var(--goal)) scale(0.4);
+    }
+  }
+  @keyframes fade {
+    60% {
+      opacity: 1;
+    }
+    to {
+      opacity: 0;
+      visibility: hidden;
+    }
   }
 </style>

@@ -21,11 +21,9 @@
     goal: Goal | null;
     /** Game time. */
     now: number;
-    /** Counts the messengers that were stopped before a game time. */
-    stopped: (before: number) => number;
-    children?: Snippet;
+    children?: Snippet | undefined;
   }
-  let { model, view, goal, now, stopped, children }: Props = $props();
+  let { model, view, goal, now, children }: Props = $props();
 
   const cast = useCast();
   const protocols = offeredProtocols();
@@ -41,8 +39,6 @@
   });
 
   const delay = $derived(goal?.kind === 'delay' ? goal.for : null);
-  const budget = $derived(goal?.kind === 'delay' ? (goal.budget ?? null) : null);
-  const spent = $derived(delay === null ? 0 : stopped(delay));
   /** The clock counts down to the goal, or else to dawn. In a match, or if neither lies ahead, it counts up. */
   const deadline = $derived.by(() => {
     if (match !== undefined) return null;
@@ -64,43 +60,87 @@
   }
 </script>
 
-<section class="line-1-2" aria-label={m.red_bar()}>
-  <div class="goal spread wrap-0-3">
-    <p class="bold">{delay === null ? usualGoal : m.red_goal_delay({ seconds: Math.round(delay / 1000) })}</p>
-    {#if budget !== null}
-      <p class={['small', spent > budget && 'bold fault-text']} role="status">
-        {spent > budget ? m.red_budget_over({ spent, budget }) : m.red_budget({ left: budget - spent, budget })}
-      </p>
-    {/if}
-  </div>
+<section class="row-2" aria-label={m.red_bar()}>
   <p class="clock" role="timer">
     <b class="heading-5">{formatGameTime(shown)}</b> <span class="small muted">{clockWords()}</span>
   </p>
-  {@render children?.()}
-  {#if view.you.host || view.attempt !== null}
-    <div class="row-2">
+  <p class="goal bold">{delay === null ? usualGoal : m.red_goal_delay({ seconds: Math.round(delay / 1000) })}</p>
+  <div class="buttons">
+    {@render children?.()}
+    {#if view.you.host || view.attempt !== null}
       <button
-        class={['button square', !running && 'primary']}
+        class={['button square', running ? 'plain' : 'primary']}
         aria-label={running ? m.host_pause() : m.host_resume()}
         onclick={() => void model.rule({ type: running ? 'pause' : 'resume' })}
       >
         <Icon name={running ? 'pause' : 'play'} />
       </button>
       {#if view.you.host || model.ends === null}
-        <SureButton sure={m.host_end_sure()} onsure={end}>{m.host_end()}</SureButton>
+        <SureButton icon label={m.host_end()} sure={m.host_end_sure()} onsure={end}><Icon name="stop" /></SureButton>
       {/if}
-    </div>
-  {:else if view.class === null}
-    <LeaveButton {model} code={view.code} plain />
-  {/if}
+    {:else if view.class === null}
+      <LeaveButton {model} code={view.code} plain />
+    {/if}
+  </div>
 </section>
 
 <style>
-  .goal {
-    flex: 100 1 100%;
+  section {
+    min-height: var(--touch);
   }
   .clock {
-    flex: 1;
+    display: grid;
+    flex: none;
+    min-width: 3.25rem;
+    font-variant-numeric: tabular-nums;
     white-space: nowrap;
+  }
+  .clock > * {
+    line-height: 1.05;
+  }
+  .goal {
+    flex: 1 1 0;
+    min-width: 0;
+    font-size: var(--text-1);
+    line-height: 1.15;
+    overflow-wrap: anywhere;
+  }
+  /* A request for confirmation takes the goal's place, so that the valley doesn't move. */
+  section:has(:global(.asked)) .goal {
+    height: 0;
+    visibility: hidden;
+  }
+  .buttons {
+    display: flex;
+    white-space: nowrap;
+  }
+  .buttons > :global(.plain:not(.square)) {
+    padding-inline: var(--s-1);
+  }
+  @media (min-width: 62rem) {
+    .clock {
+      display: flex;
+      align-items: baseline;
+      gap: var(--s-1);
+      min-width: 8rem;
+    }
+    .goal {
+      font-size: var(--text-3);
+      text-align: center;
+    }
+    .buttons {
+      justify-content: end;
+      min-width: 8rem;
+    }
+  }
+  @media (max-height: 500px) and (orientation: landscape) {
+    section {
+      flex-wrap: wrap;
+      justify-content: space-between;
+    }
+    .goal {
+      order: 1;
+      flex-basis: 100%;
+    }
   }
 </style>

@@ -15,6 +15,8 @@
     near: readonly Seat[];
     /** The viewer is the one seat on the near edge, and their desk stands in for its name. Roads fade into the fog. */
     fog?: boolean;
+    /** The caller draws each letter's own road. */
+    roadless?: boolean;
     /** Seats that have been raided or cut off. */
     down?: readonly Seat[];
     letters?: readonly F[];
@@ -51,6 +53,7 @@
     far,
     near,
     fog = false,
+    roadless = false,
     down = [],
     letters = [],
     letter,
@@ -138,7 +141,7 @@
         <stop offset="0.2" /><stop offset="0.7" stop-opacity="0" />
       </linearGradient>
       <g class="roads" stroke={fog ? `url(#${uid}-fog)` : 'currentColor'}>
-        {#each table && !fog ? [] : near as from (from)}
+        {#each roadless || (table && !fog) ? [] : near as from (from)}
           {#each far as to (to)}<path d={roadPath(layout, from, to)} />{/each}
         {/each}
       </g>

@@ -54,6 +54,7 @@ export const ICONS = {
   },
   play: { solid: 'M7 4.5v15L19.5 12z' },
   pause: { thick: { width: 3.4, path: 'M8 5v14M16 5v14' } },
+  stop: { solid: 'M6.5 6.5h11v11h-11z' },
   first: { solid: 'M18.5 5.5v13L9.5 12z', thick: { width: 2.6, path: 'M6 5.5v13' } },
   back: { thick: { width: 2.6, path: 'M15 5l-7 7 7 7' } },
   forward: { thick: { width: 2.6, path: 'M9 5l7 7-7 7' } },
@@ -79,6 +80,9 @@ export const ICONS = {
   notes: { line: 'M6 3.5h13v17H6zM3.8 7.5H8M3.8 12H8M3.8 16.5H8M11 8.5h5M11 12.5h5' },
   rules: { line: 'M12 6c-2-1.7-5-2-8.5-1.5v14C7 18 10 18.3 12 20c2-1.7 5-2 8.5-1.5v-14C17 4 14 4.3 12 6zM12 6v14' },
   attack: { line: 'M5 21V4h13l-3.2 4.3L18 12.5H5' },
+  flame: {
+    solid: 'M12.5 3c.5 4 6 6.5 6 11.5a6.5 6.5 0 0 1-13 0c0-2 .8-3.7 2-5c.4 1.6 1.2 2.4 2.2 2.5C9 8.5 10 5 12.5 3z',
+  },
   horse: { solid: 'M7 21c0-4 4-5.5 4.5-9.5L6.5 14L4 11.5L10 5l1-2.5L13.5 5C19 6.5 20 13 19.5 21z' },
   write: { line: 'M4.5 19.5l1-4L16 5l3 3L8.5 18.5zM13.8 7.2l3 3' },
   ask: {

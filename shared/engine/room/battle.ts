@@ -24,7 +24,7 @@ export function asBattle(settings: RoomSettings): RoomSettings {
   };
 }
 
-/** A person who commands the red army needs time to see a messenger, tap it and choose a stamp. */
+/** A person who commands the red army needs time to see a messenger, choose a stamp and tap it. */
 export function slowedForRed(valley: NetworkSettings): NetworkSettings {
   const [shortest, longest] = CALM_VALLEY.walk;
   return { ...valley, walk: [Math.max(shortest, valley.walk[0]), Math.max(longest, valley.walk[1])] };

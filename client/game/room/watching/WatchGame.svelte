@@ -1,24 +1,24 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isWaitingItsTurn, progressAt, type MessengerProgress } from '#shared/engine/diagram/messenger-progress.ts';
+  import { isWaitingItsTurn, progressAt } from '#shared/engine/diagram/messenger-progress.ts';
   import type { Seat } from '#shared/engine/game/seats.ts';
+  import { messengerKey } from '#shared/engine/game/state.ts';
   import { messengersStopped } from '#shared/learning/lessons/goals.ts';
   import Board from '#client/ui/board/Board.svelte';
   import { sidesOf } from '#client/ui/board/layout.ts';
-  import Note from '#client/ui/board/Note.svelte';
   import { m } from '#messages';
   import Dialog from '#client/ui/parts/Dialog.svelte';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { pageProtocol } from '#client/protocol.ts';
-  import LiveBoard from '../../red-army/LiveBoard.svelte';
-  import type { MessengerInFlight } from '../../red-army/Messengers.svelte';
+  import type { MessengerInFlight, Traffic } from '../../red-army/messenger.ts';
   import { redGoalOf } from '../../red-army/red-goal.ts';
-  import RedBar from '../../red-army/RedBar.svelte';
+  import RedScreen from '../../red-army/RedScreen.svelte';
   import SeatStanding from '#client/replay/viewer/SeatStanding.svelte';
   import { LiveDiagram } from '#client/ui/diagram/drawing.ts';
   import ScrollingDiagram from '#client/ui/diagram/ScrollingDiagram.svelte';
   import Soon from '#client/ui/parts/Soon.svelte';
   import EventList from './EventList.svelte';
+  import WatchBoard from './WatchBoard.svelte';
   import HostControls from '../HostControls.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
@@ -68,7 +68,9 @@
     ),
   );
 
-  function stateWords(walker: MessengerProgress): string {
+  function stateOf(key: string): string {
+    const walker = watch.game.walkers.get(key);
+    if (walker === undefined) return '';
     const { due, fate } = walker.messenger;
     if (over) return m.watch_was_on_way();
     if (isWaitingItsTurn(walker, view.settings ?? {})) return m.watch_is_waiting();
@@ -88,28 +90,18 @@
         from,
         to,
         held: due === null,
+        slowed: due !== null && walker.gone > 0,
         doomed: !over && fate === 'capture',
         progress: progressAt(walker, clock.now),
-        state: stateWords(walker),
         face: words.face(walker.letter),
       };
     });
+
+  const wasCaptured = (key: string): boolean =>
+    events.some((event) => event.type === 'captured' && messengerKey(event) === key);
+  const traffic: Traffic = $derived({ messengers: messengers(), wasCaptured, raided, now: clock.now });
 </script>
 
-{#snippet board()}
-  <LiveBoard
-    {model}
-    {view}
-    messengers={messengers()}
-    {raided}
-    pinned={goal === null ? pinned : undefined}
-    now={clock.now}
-    {empty}
-    goal={goal === null ? undefined : bar}
-    folds={within && goal === null}
-  />
-{/snippet}
-{#snippet empty()}<Note>{goal === null ? m.watch_valley_empty() : m.red_waiting()}</Note>{/snippet}
 {#snippet pinned(seat: Seat)}
   <SeatStanding standing={statePart?.standing(watch.game.referee, seat) ?? null} />
   {const one = $derived(view.seats.find((place) => place.seat === seat))}
@@ -121,13 +113,6 @@
       </p>
     {/if}
   {/if}
-{/snippet}
-{#snippet bar()}
-  <RedBar {model} {view} {goal} now={clock.now} stopped={(before: number) => messengersStopped(events, before)}>
-    <button class="button square" aria-label={m.red_more()} title={m.red_more()} onclick={() => (showsDetails = true)}>
-      <Icon name="notes" />
-    </button>
-  </RedBar>
 {/snippet}
 {#snippet panels()}
   <div class="panels stack-4">
@@ -154,13 +139,22 @@
   <div class={['watch page-body', { within }]}>
     <div class="stack-4 one-column">
       {#if statePart?.Table}<statePart.Table {watch} {pinned} />{/if}
-      {@render board()}
+      <WatchBoard {model} {view} {traffic} {stateOf} {pinned} folds={within} />
     </div>
     {@render panels()}
     <div class="stack-4">{@render history()}</div>
   </div>
 {:else}
-  {@render board()}
+  <RedScreen {model} {view} {traffic} stopped={(before) => messengersStopped(events, before)}>
+    <button
+      class="button plain square"
+      aria-label={m.red_more()}
+      title={m.red_more()}
+      onclick={() => (showsDetails = true)}
+    >
+      <Icon name="notes" />
+    </button>
+  </RedScreen>
   {#if showsDetails}
     <Dialog title={m.red_more()} onclose={() => (showsDetails = false)}>
       <div class="stack-1"><Board {...sidesOf(cast.outline, watch.header.armies)} camp={pinned} /></div>
