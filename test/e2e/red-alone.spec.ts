@@ -25,8 +25,8 @@ test('the red army’s board fits a phone either way up, and a messenger is capt
     await expect(page.getByRole('button', { name: 'Copy' })).toBeInViewport({ ratio: 1 });
     await look(page, 'red-board', `${viewport.width}`);
   }
-  await messenger.press('Enter');
-  await expect(page.getByRole('button', { name: 'Capture' })).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await expect(page.locator('.messenger:focus')).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(page.getByText('Captures left: 19 of 20')).toBeVisible();
 });
@@ -79,20 +79,11 @@ async function captureUntil(page: Page, pass, text: string, goal: Locator): Prom
   await expect(goal).toBeVisible();
 }
 
-/** Runs in the page. */
-async function capture(text: string): Promise<void> {
-  /** Presses only what a finger would hit, unless every messenger is wanted: the officers try again only once all are gone. */
-  function tap(button: HTMLElement | null): boolean {
-    if (button === null) return false;
-    const { x, y, width, height } = button.getBoundingClientRect();
-    const isHit = text === '' || button.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-    if (isHit) button.click();
-    return isHit;
-  }
+/** Runs in the page. It presses only what a finger would hit. */
+function capture(text: string): void {
   for (const messenger of document.querySelectorAll<HTMLElement>('.messenger')) {
-    if (!messenger.textContent.includes(text) || !tap(messenger)) continue;
-    // Lets the page enable the stamps.
-    await Promise.resolve();
-    tap(document.querySelector('.stamp'));
+    const { x, y, width, height } = messenger.getBoundingClientRect();
+    const isHit = messenger.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    if (isHit && messenger.textContent.includes(text)) messenger.click();
   }
 }

@@ -56,18 +56,18 @@ test('a red commander holds, delays, copies, captures and releases, and never ge
   const third = `${nameAt('P1')} to ${nameAt('A3')}`;
   const officer = players.find(({ desk }) => desk.place?.seat === 'P1');
   await officer?.do({ type: 'prepare', n: NUMBER, to: ['A2'] });
-  /** Taps a messenger, and then a stamp. */
+  /** Chooses a stamp, and then taps a messenger. */
   const stamp = async (way: string, name: string | RegExp): Promise<void> => {
+    await red.page.locator('.stamp').filter({ hasText: name }).click();
     await red.button(way).click();
-    await red.button(name).click();
   };
   await stamp(second, 'Hold');
   await valley.getByRole('button', { name: `prepare #${NUMBER}` }).click();
   await expect(valley.getByText('being held')).toBeVisible();
   await officer?.do({ type: 'accept', n: NUMBER, value: VALUE, to: ['A3'] });
   await stamp(third, /^Delay/);
-  await expect(red.page.getByText(`Delayed: ${third}.`)).toBeAttached();
-  await red.button('Copy').click();
+  await expect(red.page.getByRole('status').getByText(`Delayed: ${third}.`)).toBeAttached();
+  await stamp(third, 'Copy');
   await expect(valley.getByText('×2')).toBeVisible();
   await stamp(`${third}, copy 2`, 'Capture');
   await expect(
@@ -75,7 +75,7 @@ test('a red commander holds, delays, copies, captures and releases, and never ge
       .getByRole('region', { name: 'What happened' })
       .getByText(`accept #${NUMBER}, ${VALUE} from officer 1 to general 3 is captured`),
   ).toBeVisible();
-  await stamp(second, 'Release');
+  await stamp(second, 'Hold');
   await expect(red.page.getByText('1 captured, 1 arrived')).toBeVisible();
   await stamp(third, 'Capture');
   await expect(red.page.getByText('2 captured, 1 arrived')).toBeVisible();

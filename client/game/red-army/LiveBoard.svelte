@@ -31,11 +31,11 @@
 
   let board = $state<HTMLElement>();
 
-  const { messengers, raided, wasCaptured, now } = $derived(traffic);
+  const { messengers, isOpen, raided, wasCaptured, now } = $derived(traffic);
   const header = $derived(view.game?.header ?? view);
   const sides = $derived(sidesOf(cast.outline, header.armies));
   const down = $derived([...raided.keys()]);
-  const isTimed = $derived(isVersus(header) && view.you.role === 'red');
+  const endsByItself = $derived(isVersus(header) && view.you.role === 'red');
   const raidMs = $derived(isVersus(header) ? RED_MOVE_MS.raid : RAID_MS);
 
   function secondsDown(seat: Seat): number | null {
@@ -56,7 +56,7 @@
 </script>
 
 <div class="live-board" bind:this={board}>
-  <Board {...sides} {down} roadless>
+  <Board {...sides} {down} cleared>
     {#snippet camp(seat)}
       {@render pinned?.(seat)}
       {#if onraid}
@@ -65,7 +65,7 @@
           isFar={sides.far.includes(seat)}
           length={raidMs / 1000}
           left={secondsDown(seat)}
-          canEnd={!isTimed}
+          canEnd={!endsByItself}
           onpress={(event) => onraid({ type: raided.has(seat) ? 'recover' : 'raid', seat }, event)}
         />
       {/if}
@@ -74,11 +74,15 @@
       {const red = $derived(redCampOf(layout))}
       {#each down as seat (seat)}
         {const gate = $derived(gateOf(layout, seat))}
-        <path class="raiders" d="M{red.x} {red.y}L{gate.x} {gate.y}" pathLength="1" />
+        {const [x, y] = $derived([gate.x - red.x, gate.y - red.y])}
+        {const length = $derived(Math.hypot(x, y))}
+        <g transform="translate({red.x} {red.y}) rotate({(Math.atan2(y, x) * 180) / Math.PI})">
+          <path class="raiders" d="M0 -9L{length - 22} -4v-9l22 13l-22 13v-9L0 9z" />
+        </g>
       {/each}
     {/snippet}
     {#if messengers.length === 0}<div class="empty">{@render empty()}</div>{/if}
-    <Messengers {...sides} {down} {messengers} {wasCaptured} {picked} {onpick} />
+    <Messengers {...sides} {down} {messengers} {isOpen} {wasCaptured} {picked} {onpick} />
   </Board>
 </div>
 
@@ -87,11 +91,8 @@
     min-height: 0;
   }
   .raiders {
-    stroke: var(--red-on-valley);
-    stroke-width: 12;
-    stroke-dasharray: 1 2;
-    stroke-linecap: round;
-    opacity: 0.35;
+    fill: var(--red-on-valley);
+    opacity: 0.55;
     animation: march var(--t-seal) ease-out;
   }
   .empty {
@@ -99,7 +100,7 @@
   }
   @keyframes march {
     from {
-      stroke-dashoffset: 1;
+      transform: scaleX(0);
     }
   }
 </style>

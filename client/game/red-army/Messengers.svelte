@@ -18,13 +18,15 @@
     near: readonly Seat[];
     down: readonly Seat[];
     messengers: readonly MessengerInFlight[];
+    /** The letters' faces can be read. */
+    isOpen: boolean;
     /** What became of a messenger that has gone. */
     wasCaptured: (key: string) => boolean;
     /** The selected messenger. Null if a tap acts at once, so that none is ever selected. */
     picked: string | null | undefined;
     onpick: (messenger: MessengerInFlight, event: MouseEvent) => void;
   }
-  let { far, near, down, messengers, wasCaptured, picked, onpick }: Props = $props();
+  let { far, near, down, messengers, isOpen, wasCaptured, picked, onpick }: Props = $props();
 
   interface Figure {
     readonly messenger: MessengerInFlight;
@@ -36,13 +38,14 @@
     readonly end?: { readonly isCaptured: boolean; readonly until: number };
   }
 
-  /** The sizes of a letter and of its spot, in pixels. */
-  const SIZES = {
-    sealed: { letter: { width: 60, height: 42 }, spot: { width: 66, height: 68 } },
-    named: { letter: { width: 80, height: 54 }, spot: { width: 112, height: 92 } },
-    open: { letter: { width: 98, height: 54 }, spot: { width: 104, height: 70 } },
+  /** A letter's size, and how much larger its spot is, in pixels. It walks that far. */
+  const LETTERS = {
+    sealed: { width: 60, height: 42 },
+    named: { width: 84, height: 56 },
+    open: { width: 100, height: 54 },
   };
-  /** The smallest valley in which sealed letters have room for names. */
+  const SLACK = { tight: { width: 6, height: 20 }, roomy: { width: 44, height: 40 } };
+  /** The smallest valley that has room for names on sealed letters, and for longer walks. */
   const ROOMY = { width: 800, height: 400 };
   /** For how long a delivery and a capture are shown, in milliseconds. */
   const END_MS = { delivery: 700, capture: 2400 };
@@ -53,44 +56,40 @@
   let height = $state(0);
   let before = { shape: '', figures: [] as readonly Figure[] };
 
-  const layout = $derived({ far, near, width: width || 390, height: height || 240 });
+  const layout = $derived({ far, near, cleared: true, width: width || 390, height: height || 240 });
+  const isRoomy = $derived(width >= ROOMY.width && height >= ROOMY.height);
+  const slack = $derived(isRoomy ? SLACK.roomy : SLACK.tight);
+  const letter = $derived(LETTERS[isOpen ? 'open' : isRoomy ? 'named' : 'sealed']);
+  const room = $derived({ width: letter.width + slack.width, height: letter.height + slack.height });
 
-  const { kind, scale, figures } = $derived.by(() => {
-    const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
-    const [first = before.figures[0]?.messenger] = messengers;
-    const kind = first?.face ? 'open' : isRoomy ? 'named' : 'sealed';
-    const shape = `${width} ${height} ${kind}`;
-    const earlier = shape === before.shape ? before.figures : [];
-    const ended = earlier.flatMap(ending);
-    const kept = new Map(
-      earlier.flatMap(({ messenger, spot, end }) =>
-        end && end.until < performance.now() ? [] : [[messenger.key, spot]],
-      ),
-    );
-    const { scale, spots } = placeMessengers(layout, SIZES[kind].spot, messengers, kept);
+  const { scale, figures } = $derived.by(() => {
+    const shape = `${width} ${height}`;
+    const earlier = shape === before.shape ? before.figures.filter(isShown) : [];
+    const kept = new Map(earlier.map(({ messenger, spot }) => [messenger.key, spot]));
+    const { scale, spots } = placeMessengers(layout, room, messengers, kept);
     const walking = messengers.flatMap((messenger): Figure[] => {
       const spot = spots.get(messenger.key);
       if (spot === undefined) return [];
       const road = roadThrough(layout, messenger, spot);
-      const original = earlier.find((one) => one.messenger.letter === messenger.letter);
       const own = earlier.find((one) => one.messenger.key === messenger.key);
+      const original = earlier.find((one) => one.messenger.letter === messenger.letter);
       return [{ messenger, spot, road, origin: own?.origin ?? original?.spot ?? road.from }];
     });
-    before = { shape, figures: [...walking, ...ended] };
-    return { kind, scale, figures: before.figures } as const;
+    // Figures keep their order, because moving an element would start its animations again.
+    const byKey = new Map([...earlier, ...walking].map((figure) => [figure.messenger.key, figure]));
+    before = { shape, figures: [...byKey].map(([key, figure]) => (spots.has(key) ? figure : withEnd(figure))) };
+    return { scale, figures: before.figures };
   });
 
-  /** The figure with its end, for as long as that is shown. Nothing if its messenger is still walking. */
-  function ending(figure: Figure): readonly Figure[] {
-    const { key } = figure.messenger;
-    if (messengers.some((one) => one.key === key)) return [];
-    if (figure.end !== undefined) return figure.end.until < performance.now() ? [] : [figure];
-    const isCaptured = wasCaptured(key);
-    return [{ ...figure, end: { isCaptured, until: performance.now() + END_MS[isCaptured ? 'capture' : 'delivery'] } }];
+  function isShown({ end }: Figure): boolean {
+    return end === undefined || performance.now() < end.until;
   }
 
-  const { letter, spot: room } = $derived(SIZES[kind]);
-  const slack = $derived({ width: room.width - letter.width, height: room.height - letter.height });
+  function withEnd(figure: Figure): Figure {
+    if (figure.end !== undefined) return figure;
+    const isCaptured = wasCaptured(figure.messenger.key);
+    return { ...figure, end: { isCaptured, until: performance.now() + END_MS[isCaptured ? 'capture' : 'delivery'] } };
+  }
 
   const colourOf = ({ from }: MessengerInFlight): string =>
     `var(--army-${cast.army(from)}-on-valley, var(--on-valley-2))`;
@@ -102,7 +101,7 @@
     const offset = ({ x, y }: Point): string => `${(x - spot.x) / scale}px, ${(y - spot.y) / scale}px`;
     const stride = strideOf(road, slack, messenger.progress);
     return `left: ${spot.x}px; top: ${spot.y}px; --sender: ${colourOf(messenger)};
-      --start: ${offset(origin)}; --goal: ${offset(goal)}; --stride: ${stride.x}px, ${stride.y}px`;
+      --start: ${offset(origin)}; --goal: ${offset(goal)}; --stride: ${Math.round(stride.x)}px, ${Math.round(stride.y)}px`;
   }
 
   function label(messenger: MessengerInFlight): string {
@@ -135,7 +134,7 @@
   {#each figures.filter(({ end }) => end) as figure (figure.messenger.key)}
     <div class={['spot', figure.end?.isCaptured ? 'captured' : 'delivered']} style={styleOf(figure)} aria-hidden="true">
       {#if figure.end?.isCaptured}<Icon name="close" />{/if}
-      <span class="letter"><Envelope messenger={figure.messenger} isNamed={kind === 'named'} /></span>
+      <span class="letter"><Envelope messenger={figure.messenger} isNamed={isRoomy} /></span>
     </div>
   {/each}
   <div aria-live={picked === null ? 'polite' : 'off'}>
@@ -148,7 +147,7 @@
         onclick={(event) => onpick(messenger, event)}
       >
         <span class="hidden">{label(messenger)}</span>
-        <span class="letter"><Envelope {messenger} isNamed={kind === 'named'} /></span>
+        <span class="letter"><Envelope {messenger} isNamed={isRoomy} /></span>
       </button>
     {/each}
   </div>
@@ -163,16 +162,16 @@
   g {
     --sender: var(--colour);
   }
+  /* In a crowded valley a letter may lie on a hill, where it must take the tap instead of the camp. */
   .spot {
     position: absolute;
+    z-index: 2;
     width: var(--room-width);
     height: var(--room-height);
     padding: 0;
     transform: translate(-50%, -50%) scale(var(--scale));
   }
-  /* In a crowded valley a letter may lie on a hill, where it must take the tap instead of the camp. */
   button {
-    z-index: 2;
     touch-action: manipulation;
   }
   .letter {

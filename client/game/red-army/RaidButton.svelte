@@ -51,13 +51,12 @@
   /* It stands beside the tents. */
   .torch {
     position: absolute;
-    right: min(50% + 0.7 * var(--ridge), 100% - 1.5rem);
+    right: min(50% + 0.9 * var(--ridge), 100% - 1.25rem);
     display: flex;
     align-items: center;
-    padding: 2px;
-    border: 1px solid;
     border-radius: var(--r-round);
-    background: var(--raised);
+    background: var(--paper);
+    box-shadow: 0 0 3px 2px var(--paper);
     color: var(--captured);
     line-height: 1;
     white-space: nowrap;
@@ -69,8 +68,8 @@
     bottom: calc(100% - var(--ridge));
   }
   .torch :global(.icon) {
-    width: 1rem;
-    height: 1rem;
+    width: 1.125rem;
+    height: 1.125rem;
   }
   @media (hover: hover) {
     button:hover {
@@ -86,15 +85,11 @@
   .raging .torch {
     right: 50%;
     padding: 2px 6px 2px 2px;
-    border-color: var(--red-on-valley);
     background: var(--captured);
     box-shadow: 0 0 14px 4px var(--red-on-valley);
     color: var(--on-army);
     translate: 50%;
+    forced-color-adjust: none;
     animation: stamp var(--t-mark) var(--ease);
-  }
-  .raging :global(.icon) {
-    width: 1.25rem;
-    height: 1.25rem;
   }
 </style>

@@ -104,6 +104,7 @@
     font-size: var(--text-1);
     line-height: 1.15;
     overflow-wrap: anywhere;
+    text-wrap: balance;
   }
   /* A request for confirmation takes the goal's place, so that the valley doesn't move. */
   section:has(:global(.asked)) .goal {
@@ -112,6 +113,7 @@
   }
   .buttons {
     display: flex;
+    gap: 2px;
     white-space: nowrap;
   }
   .buttons > :global(.plain:not(.square)) {

@@ -151,7 +151,7 @@
     {:else if tally !== undefined}
       <p class="tally bold small">{m.red_count(tally)}</p>
     {/if}
-    <p class="line small muted">
+    <p class={['line small muted', limit]}>
       <span aria-live="polite">{said?.isNews ? said.words() : ''}</span>{said?.isNews ? '' : (said?.words() ?? tip)}
     </p>
     {#if ORDERS[limit].length > 1}
@@ -198,13 +198,25 @@
     align-content: center;
     height: 2.75em;
     overflow-y: auto;
+  }
+  .line,
+  .line span {
     line-height: 1.25;
+  }
+  /* These tips are longer, so they take a row of their own where two lines beside the counters would be too few. */
+  .moves {
+    flex-basis: 12.5rem;
+  }
+  .captures {
+    flex-basis: 17rem;
   }
   .orders {
     flex: 1 1 100%;
   }
   .orders :global(.stamp) {
+    min-width: min-content;
     min-height: 3rem;
+    overflow-wrap: normal;
   }
   /* The pause between a letter and its reply is no lull. */
   .lull {

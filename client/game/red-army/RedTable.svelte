@@ -28,7 +28,8 @@
       const heldFor = Math.floor(Math.max(0, walker.since - now) / 1000);
       return { ...walker, progress: estimateProgress(walker, now), held: walker.held || heldFor > 0, heldFor };
     });
-    return { messengers, wasCaptured: (key: string) => seen.captured.has(key), raided: new Map(seen.raided), now };
+    const wasCaptured = (key: string): boolean => seen.captured.has(key);
+    return { messengers, isOpen: false, wasCaptured, raided: new Map(seen.raided), now };
   });
 
   const SAYS = {

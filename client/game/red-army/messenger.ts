@@ -20,6 +20,8 @@ export interface MessengerInFlight extends BoardFlight {
 /** What is going on in the valley. */
 export interface Traffic {
   readonly messengers: readonly MessengerInFlight[];
+  /** The letters' faces can be read, as they can by a host. */
+  readonly isOpen: boolean;
   /** What became of a messenger that has gone. */
   readonly wasCaptured: (key: string) => boolean;
   /** The seats that are down, each with the game time of its raid. */

@@ -21,9 +21,12 @@ export interface Placement {
 }
 
 /** How far along its road a messenger is best seen. It is nearer to its sender, but clear of that camp's other letters. */
-const BEST_SEEN_AT = 0.4;
-/** What a spot costs, in pixels along the road: for each pixel beside the road, and for covering a hill or a landmark. */
-const COST = { aside: 2.5, hill: 400, landmark: 160 };
+const BEST_SEEN_AT = 0.45;
+/**
+ * What a spot costs, in pixels along the road: for each pixel beside the road, and for covering a hill, a landmark or
+ * another letter's road.
+ */
+const COST = { aside: 3, hill: 400, landmark: 100, road: 60 };
 const SHRINK = 0.9;
 
 /**
@@ -47,7 +50,7 @@ export function placeMessengers(
     const haveAllFitted = inOrder.every((way) => {
       const own = kept.get(way.key);
       const free = (own === undefined ? latticeOf(layout, room) : [own]).filter(isFree);
-      const best = cheapest(free, costFor(layout, room, way, landmarks));
+      const best = cheapest(free, costFor(layout, room, way, { landmarks, ways }));
       return best !== undefined && spots.set(way.key, best);
     });
     if (haveAllFitted) return { scale, spots };
@@ -56,19 +59,31 @@ export function placeMessengers(
 
 export const redCampOf = (layout: Layout): Point => ({ x: layout.width / 2, y: valleyFloorOf(layout).y });
 
-function costFor(layout: Layout, room: Size, way: Way, landmarks: readonly Point[]): (spot: Point) => number {
+interface Surroundings {
+  readonly landmarks: readonly Point[];
+  readonly ways: readonly Way[];
+}
+
+function costFor(layout: Layout, room: Size, way: Way, { landmarks, ways }: Surroundings): (spot: Point) => number {
   const [from, to] = [gateOf(layout, way.from), gateOf(layout, way.to)];
   const heading = headingOf(from, to);
   const best = between(from, to, from.y === to.y ? 0.6 : BEST_SEEN_AT);
   // A road between two camps on one edge dips into the valley, and a longer one dips further.
   const dip = from.y === to.y ? Math.sign(layout.height / 2 - from.y) * (room.height / 2 + distance(from, to) / 8) : 0;
   const floor = layout.height / 2 - hillDepthOf(layout) - room.height / 2;
+  const others = ways
+    .map((other) => [gateOf(layout, other.from), gateOf(layout, other.to)] as const)
+    .filter(([a, b]) => a.y !== b.y && [a, b].some((gate) => distance(gate, from) > 0 && distance(gate, to) > 0));
   return (spot) => {
+    const crossed = others.filter(
+      ([a, b]) => Math.abs(between(a, b, (spot.y - a.y) / (b.y - a.y)).x - spot.x) < room.width / 2,
+    );
     const [x, y] = [spot.x - best.x, spot.y - best.y - dip];
     return (
       Math.hypot(x * heading.x + y * heading.y, COST.aside * (x * heading.y - y * heading.x)) +
       COST.hill * Number(Math.abs(spot.y - layout.height / 2) > floor) +
-      COST.landmark * landmarks.filter((landmark) => overlaps(room, spot, landmark)).length
+      COST.landmark * landmarks.filter((landmark) => overlaps(room, spot, landmark)).length +
+      COST.road * Math.min(2, crossed.length)
     );
   };
 }
@@ -82,7 +97,11 @@ function cheapest(spots: readonly Point[], costOf: (spot: Point) => number): Poi
 function latticeOf({ width, height }: Layout, room: Size): readonly Point[] {
   const along = (length: number, need: number): readonly number[] => {
     const steps = Math.min(60, Math.floor((6 * (length - need)) / need));
-    return Array.from({ length: steps + 1 }, (_, i) => need / 2 + ((length - need) * i) / Math.max(1, steps));
+    // Whole pixels keep a letter's text sharp.
+    return Array.from(
+      { length: steps + 1 },
+      (_, i) => need / 2 + Math.floor(((length - need) * i) / Math.max(1, steps)),
+    );
   };
   return along(width, room.width).flatMap((x) => along(height, room.height).map((y) => ({ x, y })));
 }

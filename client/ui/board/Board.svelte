@@ -15,8 +15,8 @@
     near: readonly Seat[];
     /** The viewer is the one seat on the near edge, and their desk stands in for its name. Roads fade into the fog. */
     fog?: boolean;
-    /** The caller draws each letter's own road. */
-    roadless?: boolean;
+    /** The valley is left to letters that can be tapped: its hills stay low, and the caller draws the roads. */
+    cleared?: boolean;
     /** Seats that have been raided or cut off. */
     down?: readonly Seat[];
     letters?: readonly F[];
@@ -53,7 +53,7 @@
     far,
     near,
     fog = false,
-    roadless = false,
+    cleared = false,
     down = [],
     letters = [],
     letter,
@@ -85,7 +85,7 @@
   const rem = $derived(width === 0 ? 16 : Number.parseFloat(getComputedStyle(document.documentElement).fontSize));
   /** The table's first column, which must fit a time. */
   const gutter = $derived(table && Math.round((grand ? 6.5 : 4.25) * rem));
-  const ridge = $derived(hillDepthOf({ height: height || 240, grand, gutter }));
+  const ridge = $derived(hillDepthOf({ height: height || 240, grand, cleared, gutter }));
   // Compare the seats as a string, because callers rebuild equal lists, and a new layout would redraw the scenery. Svelte
   // also reruns a computation that gave the same result whenever any of its sources is written, as a clock is on every
   // tick.
@@ -93,6 +93,7 @@
   const layout = $derived({
     ...(JSON.parse(sides) as Layout),
     grand,
+    cleared,
     gutter,
     foot: table && ridge + tableHeight,
     width: width || 390,
@@ -141,7 +142,7 @@
         <stop offset="0.2" /><stop offset="0.7" stop-opacity="0" />
       </linearGradient>
       <g class="roads" stroke={fog ? `url(#${uid}-fog)` : 'currentColor'}>
-        {#each roadless || (table && !fog) ? [] : near as from (from)}
+        {#each cleared || (table && !fog) ? [] : near as from (from)}
           {#each far as to (to)}<path d={roadPath(layout, from, to)} />{/each}
         {/each}
       </g>

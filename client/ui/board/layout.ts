@@ -18,6 +18,8 @@ export interface Layout {
   readonly height: number;
   /** The board of a seat on a laptop, whose hills and pieces are larger. */
   readonly grand?: boolean;
+  /** The hills stay low, to leave room for letters that can be tapped. */
+  readonly cleared?: boolean;
   /** Set if a table is drawn over the valley: the width of its row labels, left of the far camps. */
   readonly gutter?: number | undefined;
   /** The y coordinate of that table's lower edge. */
@@ -74,10 +76,11 @@ export function fanOutFraction({ near, height }: Pick<Layout, 'near' | 'height'>
 }
 
 /** How far a camp's hill reaches into the picture. It changes in steps, because hills are slow to draw. */
-export function hillDepthOf({ height, grand, gutter }: Pick<Layout, 'height' | 'grand' | 'gutter'>): number {
+export function hillDepthOf(layout: Pick<Layout, 'height' | 'grand' | 'cleared' | 'gutter'>): number {
+  const { height, grand, cleared, gutter } = layout;
   if (gutter !== undefined) return grand === true && height >= 420 ? 44 : 26;
   if (grand === true && height >= 170) return height < 240 ? 38 : height < 380 ? 54 : 72;
-  return height < 110 ? 14 : height < 270 ? 26 : height < 380 ? 38 : 54;
+  return height < 110 ? 14 : height < 270 ? 26 : height < 380 || cleared === true ? 38 : 54;
 }
 
 /** Where a seat's messengers leave and arrive. */

@@ -116,7 +116,7 @@ const GAMES = {
     const game = paxos('P1', { armies });
     const red = new RedArmyGame();
     const seenBy = newRedactor(protocol, game.state.referee);
-    const model = { red, rule() {}, now: () => game.now, ends: null, lesson: null };
+    const model = { red, act: () => Promise.resolve(null), now: () => game.now, ends: null, lesson: null };
     const view = roomView({ seat: null, role: 'red', game: { header: game.play.header }, rest: { armies } });
     render(RedTable, { model, view });
     let taken = 0;

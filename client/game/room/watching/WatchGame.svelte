@@ -99,7 +99,7 @@
 
   const wasCaptured = (key: string): boolean =>
     events.some((event) => event.type === 'captured' && messengerKey(event) === key);
-  const traffic: Traffic = $derived({ messengers: messengers(), wasCaptured, raided, now: clock.now });
+  const traffic: Traffic = $derived({ messengers: messengers(), isOpen: true, wasCaptured, raided, now: clock.now });
 </script>
 
 {#snippet pinned(seat: Seat)}

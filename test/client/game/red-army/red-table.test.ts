@@ -2,9 +2,6 @@ import { lessonFromView } from '#client/game/model/room-view.ts';
 import { cleanup, fireEvent, render, screen, within, OFFERED_PROTOCOLS, paxos } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Point } from '#client/ui/board/hill.ts';
-import { sidesOf } from '#client/ui/board/layout.ts';
-import { placeInLanes } from '#client/game/red-army/lanes.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
 import { applyRedEvent, newRedView, estimateProgress, type RedView } from '#client/game/model/red-army-view.ts';
@@ -13,7 +10,7 @@ import type { RoomView } from '#shared/wire/room-view.ts';
 import RedTable from '#client/game/red-army/RedTable.svelte';
 import { RoomModel } from '#client/game/model/room-model.svelte.ts';
 import type { RedEvent } from '#shared/engine/game/redact.ts';
-import type { RedCommand } from '#shared/engine/game/commands.ts';
+import { RED_MOVE_MS, type RedCommand } from '#shared/engine/game/commands.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { gameView, roomView } from '../../support/rooms.ts';
@@ -46,19 +43,38 @@ const walked = (state: RedView, now: number): number => {
 };
 
 describe('a messenger as the red army sees it', () => {
-  test('is drawn at the pace of the slowest normal delivery, and stops short of the camp until it is delivered', () => {
+  test('stops short of the camp until it is delivered', () => {
     const state = after(departed('L1', 'P1', 'A2', 1000));
-    expect([500, 1000, 3000, 5000].map((now) => walked(state, now))).toEqual([0, 0, 0.25, 0.5]);
+    expect([500, 1000, 2000, 3000].map((now) => walked(state, now))).toEqual([0, 0, 0.25, 0.5]);
     expect([9000, 900_000].map((now) => walked(state, now))).toEqual([0.85, 0.85]);
     applyRedEvent(state, gone('delivered', 'L1', 9000));
-    expect([state.walkers.size, state.arrived, state.captured]).toEqual([0, 1, 0]);
+    expect([state.walkers.size, state.arrived, state.captured.size]).toEqual([0, 1, 0]);
+  });
+
+  test('is drawn at the usual pace of those that have arrived, without counting any that were held', () => {
+    const walk = (id: string, ms: number, ...between: RedEvent[]) => [
+      departed(id, 'P1', 'A2'),
+      ...between,
+      gone('delivered', id, ms),
+    ];
+    const held = ['H1', 'H2'].flatMap((id) => walk(id, 30_000, diverted(id, true)));
+    const state = after(...walk('L1', 1000), ...walk('L2', 2000), ...walk('L3', 20_000), ...held);
+    applyRedEvent(state, departed('L4', 'P1', 'A2', 40_000));
+    expect(walked(state, 41_000)).toBe(0.5);
+  });
+
+  test('walks on by itself when a paid hold is over, and each further hold adds its time', () => {
+    const hold = (at: number): RedEvent => ({ ...diverted('L1', false, at), byRed: true });
+    const state = after(departed('L1', 'P1', 'A2'), hold(1000), hold(2000));
+    const free = 1000 + 2 * RED_MOVE_MS.hold;
+    expect([free, free + 1000].map((now) => walked(state, now))).toEqual([0.25, 0.5]);
   });
 
   test('stands still while it is held, and continues from there when released', () => {
-    const state = after(departed('L1', 'P1', 'A2'), diverted('L1', true, 2000));
+    const state = after(departed('L1', 'P1', 'A2'), diverted('L1', true, 1000));
     expect(walked(state, 60_000)).toBe(0.25);
     applyRedEvent(state, diverted('L1', false, 60_000));
-    expect([60_000, 62_000].map((now) => walked(state, now))).toEqual([0.25, 0.5]);
+    expect([60_000, 61_000].map((now) => walked(state, now))).toEqual([0.25, 0.5]);
     expect(state.news).toMatchObject({ what: 'goes' });
   });
 
@@ -73,7 +89,7 @@ describe('a messenger as the red army sees it', () => {
   test('is tracked separately from other copies of its letter', () => {
     const state = after(departed('L1', 'P1', 'A2'), departed('L1', 'P1', 'A2', 10, 2), gone('captured', 'L1'));
     expect([...state.walkers.values()].map(({ copy }) => copy)).toEqual([2]);
-    expect([state.captured, state.arrived]).toEqual([1, 0]);
+    expect([state.captured.size, state.arrived]).toEqual([1, 0]);
   });
 });
 
@@ -93,7 +109,7 @@ describe('the room of whoever commands the red army', () => {
     });
     await line.flush();
     expect([...(model.red?.march.walkers.keys() ?? [])]).toEqual(['L1 1']);
-    expect(model.red?.march.captured).toBe(1);
+    expect(model.red?.march.captured.size).toBe(1);
     expect([model.play, model.watch]).toEqual([null, null]);
     line.send('room', roomView({ seat: null, role: 'spectator' }));
     await line.flush();
@@ -126,6 +142,7 @@ describe('the red army’s screen', () => {
   function open(now = () => 5000, rest: Partial<RoomView> = {}, ends: number | null = null): void {
     const model = {
       red,
+      act: rule,
       rule: rule as RoomModel['rule'],
       now,
       ends,
@@ -141,24 +158,22 @@ describe('the red army’s screen', () => {
   }
 
   const button = (name: string | RegExp) => screen.getByRole('button', { name });
-  const press = (name: string | RegExp) => fireEvent.click(button(name), { detail: 1 });
-  /** A click without a pointer. */
-  const enter = (name: string) => fireEvent.click(button(name));
+  const press = (name: string | RegExp, detail = 1) => fireEvent.click(button(name), { detail }).then(settled);
   const way = 'officer 1 to general 2';
 
   test('raids a camp, shows for how long it is down, and ends the raid with the same button', async () => {
     open(() => 12_000);
     const camp = button('Raid general 2');
-    await fireEvent.click(camp);
+    await fireEvent.click(camp).then(settled);
     await take({ at: 2000, type: 'crashed', seat: 'A2' });
-    expect(camp.closest('[data-seat=A2]')?.textContent).toMatch(/raided\s*End raid · 20 s/);
+    expect(camp.closest('[data-seat=A2]')?.textContent).toMatch(/raided\s*End raid on general 2\s*20 s/);
     await fireEvent.click(camp);
     expect(ordered).toEqual([
       { type: 'raid', seat: 'A2' },
       { type: 'recover', seat: 'A2' },
     ]);
     await take({ at: 13_000, type: 'recovered', seat: 'A2' });
-    expect(screen.queryByText(/End raid|raided/)).toBeNull();
+    expect(screen.queryByText(/End raid|^raided$/)).toBeNull();
   });
 
   test('has no raid buttons in a lesson, but shows the raids that the lesson scripts', async () => {
@@ -168,16 +183,13 @@ describe('the red army’s screen', () => {
     expect(screen.queryByRole('button', { name: /raid/i })).toBeNull();
   });
 
-  test('a messenger that has been tapped can be captured, held, slowed down and copied, and nothing else', async () => {
+  test('one tap on a letter captures, holds, delays or copies it, as the chosen stamp says', async () => {
     open();
     expect(screen.getByText(/can’t read, alter or forge letters/)).toBeTruthy();
     await take(departed('L1', 'P1', 'A2'));
     const stamps = [...document.querySelectorAll('.stamp')];
     expect(stamps.map((stamp) => stamp.textContent.trim())).toEqual(['Capture', 'Hold', 'Delay 10 s', 'Copy']);
-    await press('Capture');
-    expect(ordered).toEqual([]);
-    await press(way);
-    for (const stamp of stamps) await fireEvent.click(stamp);
+    for (const stamp of stamps) await fireEvent.click(stamp).then(() => press(way));
     const one = { letter: 'L1', copy: 1 };
     expect(ordered).toEqual([
       { type: 'capture', ...one },
@@ -187,13 +199,12 @@ describe('the red army’s screen', () => {
     ]);
   });
 
-  test('a command for a messenger that has already arrived isn’t applied to another', async () => {
+  test('a captured letter is shown being taken, a delivered one arriving, and neither can be tapped', async () => {
     open();
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
-    await press(way);
-    await take(gone('delivered', 'L1'));
-    await press('Capture');
-    expect(ordered).toEqual([]);
+    await take(gone('captured', 'L1'), gone('delivered', 'L2'));
+    const count = (selector: string) => document.querySelectorAll(selector).length;
+    expect(['.captured .envelope', '.delivered .envelope', '.messenger'].map(count)).toEqual([1, 1, 0]);
   });
 
   test('in homework, the clock counts down to the goal, and the student can end the game', async () => {
@@ -226,12 +237,11 @@ describe('the red army’s screen', () => {
     expect(screen.queryByRole('button', { name: 'End now' })).toBeNull();
   });
 
-  test('a held messenger can be released', async () => {
+  test('with Hold chosen, a tap on a held letter releases it', async () => {
     await take(departed('L1', 'P1', 'A2'), diverted('L1', true, 2000));
     open();
-    await press(way);
-    expect(screen.getByText(/held for 3 s/)).toBeTruthy();
-    await press('Release');
+    await press('Hold');
+    await press(`${way}, held`);
     expect(ordered).toEqual([{ type: 'release', letter: 'L1', copy: 1 }]);
   });
 
@@ -240,7 +250,6 @@ describe('the red army’s screen', () => {
     open();
     expect(button(`${way}, copy 2`).textContent).toContain('×2');
     await press(`${way}, copy 2`);
-    await press('Capture');
     expect(ordered).toEqual([{ type: 'capture', letter: 'L1', copy: 2 }]);
   });
 
@@ -257,30 +266,22 @@ describe('the red army’s screen', () => {
     expect(screen.getByText('1 captured, 1 arrived')).toBeTruthy();
   });
 
-  test('the focus moves from a messenger to the commands, then to the next messenger, then to the valley', async () => {
+  test('the arrow keys go round the letters, and a focused letter that goes leaves the focus on no other', async () => {
     open();
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
-    await enter(way);
-    expect(document.activeElement).toBe(button('Capture'));
-    await take(gone('captured', 'L1'));
-    expect(document.activeElement).toBe(button('general 3 to officer 1'));
-    await take(gone('delivered', 'L2'));
-    expect(document.activeElement).toBe(screen.getByRole('region', { name: 'In the valley' }));
-  });
-
-  test('after holding a messenger by keyboard, the focus is on “Release”', async () => {
-    open();
-    await take(departed('L1', 'P1', 'A2'));
-    await enter(way);
-    button('Hold').focus();
-    await take(diverted('L1', true));
-    expect(document.activeElement).toBe(button('Release'));
+    const visited = [];
+    for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft']) {
+      await fireEvent.keyDown(document.activeElement, { key });
+      visited.push(document.activeElement);
+    }
+    expect(visited).toEqual([button(way), button('general 3 to officer 1'), button(way)]);
+    await take(gone('delivered', 'L1'));
+    expect(document.activeElement).toBe(screen.getByRole('group', { name: 'Letters on the way' }));
   });
 
   test('a messenger’s arrival doesn’t take the focus from elsewhere on the page', async () => {
     open();
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
-    await press(way);
     button('Raid general 2').focus();
     await take(gone('delivered', 'L1'));
     expect(document.activeElement).toBe(button('Raid general 2'));
@@ -297,8 +298,28 @@ describe('the red army’s screen', () => {
       openGame();
       expect(screen.getByRole('timer').textContent).toContain('2:20');
       await take(departed('L1', 'P1', 'A2'));
-      for (const name of [way, /^Hold/, way, 'Copy', way, 'Raid general 2']) await press(name).then(settled);
+      for (const name of [way, /^Hold/, way, /^Copy/, way, 'Raid general 2']) await press(name);
       expect(ordered.map(({ type }) => type)).toEqual(['capture', 'hold', 'copy', 'raid']);
+    });
+
+    test('a double click spends one move', async () => {
+      openGame();
+      await take(departed('L1', 'P1', 'A2'));
+      await press(/^Hold/);
+      for (const detail of [1, 2]) await press(way, detail);
+      expect(ordered).toHaveLength(1);
+    });
+
+    test('a held letter shows for how long it stays', async () => {
+      openGame();
+      await take(departed('L1', 'P1', 'A2'), { ...diverted('L1', false, 3000), byRed: true });
+      expect(button(`${way}, held`).textContent).toContain(`${RED_MOVE_MS.hold / 1000 - 2} s`);
+    });
+
+    test('Copy says that it won’t fool bots', async () => {
+      openGame();
+      await press(/^Copy/);
+      expect(screen.getByText(/never bots/)).toBeTruthy();
     });
 
     test('each action uses up moves from the budget, and a raid is refused with only one move left', async () => {
@@ -306,7 +327,7 @@ describe('the red army’s screen', () => {
       const raid = { at: 0, type: 'crashed', seat: 'P1', byRed: true };
       await take(departed('L1', 'P1', 'A2'), { ...diverted('L1', false), byRed: true }, raid);
       expect(screen.getByText('Moves left: 1 of 4')).toBeTruthy();
-      await press('Raid general 2').then(settled);
+      await press('Raid general 2');
       expect([ordered, screen.queryAllByText(/too few moves/).length]).toEqual([[], 1]);
     });
   });
@@ -358,54 +379,7 @@ describe('the red army’s screen', () => {
     open();
     const valley = within(screen.getByRole('region', { name: '山谷里' }));
     await fireEvent.click(valley.getByRole('button', { name: /参谋1.*将军2/ }));
-    await press('俘虏');
+    expect(await screen.findByText(/^截获：/)).toBeTruthy();
     expect(ordered).toEqual([{ type: 'capture', letter: 'L1', copy: 1 }]);
-  });
-});
-
-describe('the layout of messengers on the red army’s map', () => {
-  const size = { width: 64, height: 48 };
-  const flights = (count: number, progress: number) =>
-    Array.from({ length: count }, (_, i) => ({ key: `${i}`, from: 'P1', to: `A${1 + (i % 3)}`, progress }) as const);
-  const layout = { ...sidesOf(paxos.outline, 3), width: 390, height: 300 };
-
-  test.each([1, 9, 36, 200])('%i messengers at one spot are all in the valley, and none overlaps another', (count) => {
-    const { scale, points } = placeInLanes(layout, size, flights(count, 0));
-    const all = [...points.values()];
-    const clear = (a: Point, b: Point) =>
-      a === b || Math.abs(a.x - b.x) >= size.width * scale || Math.abs(a.y - b.y) >= size.height * scale;
-    expect(new Set(all).size).toBe(count);
-    expect(all.every((a) => a.x < 390 && a.y < 300 && all.every((b) => clear(a, b)))).toBe(true);
-    expect(scale === 1).toBe(count <= 36);
-  });
-
-  /** Which third of the valley's width each messenger is in. */
-  const campsIn = ({ points }) => [...points.values()].map(({ x }) => 1 + Math.floor(x / 130));
-
-  test.each([
-    { ways: ['P1 A1', 'P1 A2', 'P1 A3'], camps: [1, 2, 3] },
-    { ways: ['A1 P3', 'A2 P3', 'A3 P3'], camps: [1, 2, 3] },
-    { ways: ['P1 A3', 'P3 A1'], camps: [3, 1] },
-  ])('messengers keep to the lane of their general, and walk a cell at a time: $ways', ({ ways, camps }) => {
-    const at = (progress: number) => ways.map((key) => ({ key, from: key.slice(0, 2), to: key.slice(3), progress }));
-    let places = placeInLanes(layout, size, at(0));
-    expect(campsIn(places)).toEqual(camps);
-    for (let step = 1; step <= 40; step += 1) {
-      const next = placeInLanes(layout, size, at(step / 40), places);
-      for (const [key, { column, row }] of next.points) {
-        const before = places.points.get(key);
-        expect(Math.abs(column - before.column) + Math.abs(row - before.row)).toBeLessThanOrEqual(1);
-      }
-      places = next;
-    }
-    expect(campsIn(places)).toEqual(camps);
-  });
-
-  test('a messenger is placed in its addressee’s column, and keeps its position when new messengers appear', () => {
-    const before = placeInLanes(layout, size, flights(3, 0.6));
-    expect([...before.points.values()].map(({ x }) => Math.floor(x / 130))).toEqual([0, 1, 2]);
-    const newcomers = flights(3, 0.6).map((one) => ({ ...one, key: `new ${one.key}` }));
-    const { points } = placeInLanes(layout, size, [...newcomers, ...flights(3, 0.6)], before);
-    for (const [key, point] of before.points) expect(points.get(key)).toEqual(point);
   });
 });
