@@ -190,6 +190,7 @@
   }
   .tally {
     width: 6rem;
+    text-wrap: balance;
     line-height: 1.25;
   }
   /* Its height is fixed, so that the valley never moves. */
