@@ -74,7 +74,8 @@
       {const red = $derived(redCampOf(layout))}
       {#each down as seat (seat)}
         {const gate = $derived(gateOf(layout, seat))}
-        {const [x, y] = $derived([gate.x - red.x, gate.y - red.y])}
+        {const x = $derived(gate.x - red.x)}
+        {const y = $derived(gate.y - red.y)}
         {const length = $derived(Math.hypot(x, y))}
         <g transform="translate({red.x} {red.y}) rotate({(Math.atan2(y, x) * 180) / Math.PI})">
           <path class="raiders" d="M0 -9L{length - 22} -4v-9l22 13l-22 13v-9L0 9z" />

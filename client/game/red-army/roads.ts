@@ -13,6 +13,11 @@ export interface Size {
 
 type Way = Pick<BoardFlight, 'key' | 'from' | 'to'>;
 
+interface Gates {
+  readonly from: Point;
+  readonly to: Point;
+}
+
 export interface Placement {
   /** Below 1 if the spots have to shrink for all of them to fit. */
   readonly scale: number;
@@ -65,20 +70,21 @@ interface Surroundings {
 }
 
 function costFor(layout: Layout, room: Size, way: Way, { landmarks, ways }: Surroundings): (spot: Point) => number {
-  const [from, to] = [gateOf(layout, way.from), gateOf(layout, way.to)];
+  const { from, to } = gatesOf(layout, way);
   const heading = headingOf(from, to);
+  // A letter between two camps on one edge is seen later, because those that cross the valley crowd its sender's gate.
   const best = between(from, to, from.y === to.y ? 0.6 : BEST_SEEN_AT);
-  // A road between two camps on one edge dips into the valley, and a longer one dips further.
+  // Its road dips into the valley, and a longer one dips further.
   const dip = from.y === to.y ? Math.sign(layout.height / 2 - from.y) * (room.height / 2 + distance(from, to) / 8) : 0;
   const floor = layout.height / 2 - hillDepthOf(layout) - room.height / 2;
+  const isOwn = (gate: Point): boolean => distance(gate, from) === 0 || distance(gate, to) === 0;
   const others = ways
-    .map((other) => [gateOf(layout, other.from), gateOf(layout, other.to)] as const)
-    .filter(([a, b]) => a.y !== b.y && [a, b].some((gate) => distance(gate, from) > 0 && distance(gate, to) > 0));
+    .map((other) => gatesOf(layout, other))
+    .filter((road) => road.from.y !== road.to.y && !(isOwn(road.from) && isOwn(road.to)));
   return (spot) => {
-    const crossed = others.filter(
-      ([a, b]) => Math.abs(between(a, b, (spot.y - a.y) / (b.y - a.y)).x - spot.x) < room.width / 2,
-    );
-    const [x, y] = [spot.x - best.x, spot.y - best.y - dip];
+    const crossed = others.filter((road) => sidewaysFrom(road, spot) < room.width / 2);
+    const x = spot.x - best.x;
+    const y = spot.y - best.y - dip;
     return (
       Math.hypot(x * heading.x + y * heading.y, COST.aside * (x * heading.y - y * heading.x)) +
       COST.hill * Number(Math.abs(spot.y - layout.height / 2) > floor) +
@@ -87,6 +93,10 @@ function costFor(layout: Layout, room: Size, way: Way, { landmarks, ways }: Surr
     );
   };
 }
+
+/** How far a point lies to the left or right of the straight road across the valley between two gates. */
+const sidewaysFrom = ({ from, to }: Gates, { x, y }: Point): number =>
+  Math.abs(between(from, to, (y - from.y) / (to.y - from.y)).x - x);
 
 function cheapest(spots: readonly Point[], costOf: (spot: Point) => number): Point | undefined {
   const costs = spots.map(costOf);
@@ -116,9 +126,7 @@ const isInside = ({ width, height }: Layout, room: Size, { x, y }: Point): boole
   Math.min(x, width - x) > room.width / 2 - SLACK && Math.min(y, height - y) > room.height / 2 - SLACK;
 
 /** A messenger's road, from its sender's gate through its spot to its addressee's. */
-export interface Road {
-  readonly from: Point;
-  readonly to: Point;
+export interface Road extends Gates {
   /** The road's direction at the spot, as a unit vector. */
   readonly heading: Point;
   /** SVG paths: up to the spot, and on from it. */
@@ -129,7 +137,7 @@ export interface Road {
 }
 
 export function roadThrough(layout: Layout, way: Way, spot: Point): Road {
-  const [from, to] = [gateOf(layout, way.from), gateOf(layout, way.to)];
+  const { from, to } = gatesOf(layout, way);
   const heading = headingOf(from, to);
   const bend = (gate: Point): Point => {
     const reach = ((gate.x - spot.x) * heading.x + (gate.y - spot.y) * heading.y) / 2;
@@ -150,6 +158,7 @@ export function strideOf({ heading }: Road, slack: Size, progress: number): Poin
   return { x: heading.x * length * (progress - 0.5), y: heading.y * length * (progress - 0.5) };
 }
 
+const gatesOf = (layout: Layout, { from, to }: Way): Gates => ({ from: gateOf(layout, from), to: gateOf(layout, to) });
 const distance = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y);
 const between = (a: Point, b: Point, t: number): Point => ({ x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t });
 

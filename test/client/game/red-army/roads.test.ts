@@ -25,7 +25,8 @@ describe('the spots of messengers in a phone’s valley', () => {
       const to = seatsOf(armies).filter((seat) => seat !== from && dice.below(2) === 0);
       ways = [...waysOf(from, to, `${turn} `), ...ways.filter(() => dice.below(4) > 0)];
       const { scale, spots } = placeMessengers(layout, SIZE, ways, kept);
-      const [width, height] = [SIZE.width * scale - 0.1, SIZE.height * scale - 0.1];
+      const width = SIZE.width * scale - 0.1;
+      const height = SIZE.height * scale - 0.1;
       const all = [...spots.values()];
       const isClear = (a, b) => a === b || Math.abs(a.x - b.x) > width || Math.abs(a.y - b.y) > height;
       const isInside = ({ x, y }) => Math.min(x, 360 - x) > width / 2 && Math.min(y, 340 - y) > height / 2;
@@ -57,7 +58,7 @@ test.each(['P1 A3', 'A2 P2', 'A3 P1', 'P1 P3'])(
     const [spot] = placeMessengers(layout, SIZE, [{ key, from, to }]).spots.values();
     const road = roadThrough(layout, { key, from, to }, spot);
     const numbers = `${road.behind}${road.ahead}`.match(/[\d.]+/g).map(Number);
-    const [start, end] = [gateOf(layout, from), gateOf(layout, to)];
+    const [start, end] = [from, to].map((seat) => gateOf(layout, seat));
     expect([...numbers.slice(0, 2), ...numbers.slice(-2)]).toEqual([start.x, start.y, end.x, end.y]);
     const { x, y } = strideOf(road, { width: 6, height: 20 }, 1);
     expect(x * (end.x - start.x) + y * (end.y - start.y)).toBeGreaterThan(0);
