@@ -54,6 +54,7 @@ export const ICONS = {
   },
   play: { solid: 'M7 4.5v15L19.5 12z' },
   pause: { thick: { width: 3.4, path: 'M8 5v14M16 5v14' } },
+  stop: { solid: 'M6.5 6.5h11v11h-11z' },
   first: { solid: 'M18.5 5.5v13L9.5 12z', thick: { width: 2.6, path: 'M6 5.5v13' } },
   back: { thick: { width: 2.6, path: 'M15 5l-7 7 7 7' } },
   forward: { thick: { width: 2.6, path: 'M9 5l7 7-7 7' } },
@@ -79,6 +80,10 @@ export const ICONS = {
   notes: { line: 'M6 3.5h13v17H6zM3.8 7.5H8M3.8 12H8M3.8 16.5H8M11 8.5h5M11 12.5h5' },
   rules: { line: 'M12 6c-2-1.7-5-2-8.5-1.5v14C7 18 10 18.3 12 20c2-1.7 5-2 8.5-1.5v-14C17 4 14 4.3 12 6zM12 6v14' },
   attack: { line: 'M5 21V4h13l-3.2 4.3L18 12.5H5' },
+  flame: {
+    solid:
+      'M8.5 21C4 19.5 2.5 14.5 5 9c.5 2.5 1.5 3.5 3 4C7 8.5 9 4.5 13 2.5c-1 3.5 1.5 5.5 2.3 9.5c1.5-.8 2.5-2.3 2.9-4.5c3.3 5.5 2.3 11.5-2.7 13.5c1.5-3-1-5.5-3.5-8c-2.5 2.5-5 5-3.5 8z',
+  },
   horse: { solid: 'M7 21c0-4 4-5.5 4.5-9.5L6.5 14L4 11.5L10 5l1-2.5L13.5 5C19 6.5 20 13 19.5 21z' },
   write: { line: 'M4.5 19.5l1-4L16 5l3 3L8.5 18.5zM13.8 7.2l3 3' },
   ask: {
