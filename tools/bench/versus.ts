@@ -9,7 +9,7 @@
  * although nobody cheats.
  */
 import { isAcceptor } from '#shared/engine/game/seats.ts';
-import { isParted, majoritiesIn, secondsOf } from './support/battle-figures.ts';
+import { isParted, majoritiesIn, secondsOf, secondsWithoutMoves } from './support/battle-figures.ts';
 import { BattleTable } from './support/battle-table.ts';
 import { Commander, TACTICS, type Tactic } from './support/commander.ts';
 import { report, type Targets } from './support/targets.ts';
@@ -59,6 +59,7 @@ async function gamesOf(size: number, tactic: Tactic) {
     const battle = await playTurn();
     const { versus, match, chairs } = table.room.state;
     const hasGeneral = [...chairs].some(([seat, { member }]) => isAcceptor(seat) && member !== null);
+    const defenders = table.friends.filter(({ play }) => play !== null);
     games.push({
       size,
       tactic,
@@ -67,6 +68,8 @@ async function gamesOf(size: number, tactic: Tactic) {
       isRepeated: match?.turns.at(-1)?.counts === false,
       majorities: hasGeneral ? majoritiesIn(battle) : [],
       seconds: secondsOf(battle),
+      idle: defenders.map(({ busy }) => 1 - busy / 1000 / secondsOf(battle)),
+      spent: secondsWithoutMoves(battle),
     });
   }
   await table.world.host.stop();
@@ -90,8 +93,9 @@ async function matchesOf(size: number, tactic: Tactic): Promise<boolean[]> {
 const games: Awaited<ReturnType<typeof gamesOf>> = [];
 for (const size of GROUPS) for (const tactic of TACTICS) games.push(...(await gamesOf(size, tactic)));
 
-const share = (values: readonly boolean[]): number =>
-  Math.round((100 * values.filter(Boolean).length) / values.length) / 100;
+const mean = (values: readonly number[]): number =>
+  Math.round((100 * values.reduce((sum, value) => sum + value, 0)) / values.length) / 100;
+const share = (values: readonly boolean[]): number => mean(values.map(Number));
 const median = (values: readonly number[]): number =>
   Math.round(values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN);
 
@@ -103,7 +107,9 @@ function figuresOf(some: typeof games): Record<string, number> {
     parted: share(some.map((one) => one.isParted)),
     repeated: share(some.map((one) => one.isRepeated)),
     personInMajority: share(some.flatMap((one) => one.majorities)),
-    medianS: median(some.map(({ seconds }) => seconds)),
+    turnSeconds: median(some.map(({ seconds }) => seconds)),
+    defenderIdle: mean(some.flatMap(({ idle }) => idle)),
+    spentSeconds: median(some.flatMap(({ spent }) => spent ?? [])),
   };
 }
 

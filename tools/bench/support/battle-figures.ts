@@ -1,4 +1,5 @@
 /** What a battle's record says about the experience of its players. */
+import { RED_MOVES, redMoveIn } from '#shared/engine/game/commands.ts';
 import { personSeated } from '#shared/engine/game/events.ts';
 import { quorumOf, type Seat } from '#shared/engine/game/seats.ts';
 import { analyseGame, type IndexedGame } from '#shared/protocols/paxos/account/ballots.ts';
@@ -16,6 +17,17 @@ export function lettersIn({ events }: PlayedBattle): ReadonlyMap<string, Letter>
 }
 
 export const secondsOf = ({ events }: PlayedBattle): number => (events.at(-1)?.at ?? 0) / 1000;
+
+/** How long the game went on after its commander had spent the last move, in seconds. Null if a move was left. */
+export function secondsWithoutMoves(battle: PlayedBattle): number | null {
+  let left = battle.header.redLimits?.moves ?? Infinity;
+  for (const event of battle.events) {
+    const move = redMoveIn(event);
+    left -= move === null ? 0 : RED_MOVES[move];
+    if (left === 0) return secondsOf(battle) - event.at / 1000;
+  }
+  return null;
+}
 
 /** Whether the armies' last orders name different times. */
 export function isParted({ events }: PlayedBattle): boolean {

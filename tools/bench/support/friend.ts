@@ -92,6 +92,7 @@ export class Friend {
     // Against a friend, somebody whose attention has returned presses the button that takes their seat back.
     const isCovered = view.seats.some(({ seat, bot }) => seat === play.seat && bot);
     if (isCovered && view.game.header.redLimits !== undefined) {
+      this.busy += STEP_MS;
       if (now >= (this.#movesAt ?? 0)) this.arrange({ type: 'bot', seat: play.seat, on: false });
       return;
     }
