@@ -4,9 +4,10 @@
  * Simulated friends take turns to command the red army, and the others play correctly. Each size of group plays this many games
  * against each tactic, and then matches between a good commander and random ones. Prints a table of the red army's wins, then one line of JSON.
  *
- * A commander needs 1.5 s to react. Officers resend a request after 20 s of silence, and an announcement after 12 s. Four tactics
- * strike at the reply that would complete a majority, and the fifth moves at random. `repeated` counts turns that are played again,
- * although nobody cheats.
+ * A commander needs 1.5 s to react. A defender needs 3 to 8 s for a move, and 25 s for one in twenty. Officers resend a
+ * request once the desk lets them, and an announcement after 12 s. Four tactics strike at the reply that would complete a
+ * majority, and the fifth moves at random. `repeated` counts turns that are played again, although nobody cheats. `spentSeconds` is the
+ * median time for which a turn goes on once its commander has no move left.
  */
 import { isAcceptor } from '#shared/engine/game/seats.ts';
 import { isParted, majoritiesIn, secondsOf, secondsWithoutMoves } from './support/battle-figures.ts';
@@ -27,6 +28,14 @@ const TARGETS: Targets = {
     about: 'Officers’ majorities that include a person’s reply, in the group where that is rarest.',
   },
   beatsRandom: { least: 0.8, about: 'Matches in which a good commander finishes above a given random one.' },
+  turnSeconds: {
+    most: 78,
+    about: 'The median turn. Everyone waits through one for each friend, so it should be short.',
+  },
+  defenderIdle: {
+    most: 0.6,
+    about: 'The share of a turn in which a defender has no move to make. Letters have to walk, so it can’t be small.',
+  },
 };
 
 const [GAMES = 48, slowness = 1] = process.argv.slice(2).map(Number);

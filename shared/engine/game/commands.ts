@@ -33,7 +33,7 @@ export const NIGHT_RAID_MS = 15_000;
 export const RED_MOVES = { capture: 1, hold: 1, copy: 1, raid: 2 } as const;
 export type RedMove = keyof typeof RED_MOVES;
 /** With `redLimits`, a hold and a raid end by themselves after this long, in milliseconds of game time. */
-export const RED_MOVE_MS = { hold: 20_000, raid: 10_000 };
+export const RED_MOVE_MS = { hold: 7000, raid: 5000 };
 
 /** The move that an event with `byRed` records. It accepts the events of the red army's own log too. */
 export function redMoveIn(event: { readonly type: string; readonly byRed?: true }): RedMove | null {

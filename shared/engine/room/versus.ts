@@ -16,19 +16,22 @@ import type { RoomSettings } from './settings.ts';
 import { playersIn } from './parts/members.ts';
 import type { RoomState } from './state.ts';
 
-/** The limits of a commander who plays alone against bots. Deadlines are in milliseconds of game time. */
-const SOLO_LIMITS: RedLimits = { moves: 6, ends: 105_000 };
+/** A messenger's shortest and longest walk: just long enough to see it and tap it. All times are milliseconds of game time. */
+export const VERSUS_WALK = [3000, 3400] as const;
+
+/** The limits of a commander who plays alone against bots. */
+const SOLO_LIMITS: RedLimits = { moves: 6, ends: 80_000 };
 
 /** The limits of a turn against one, two, or more people. `bench -- versus` measures how fair they are. */
 const TURN_LIMITS: readonly RedLimits[] = [
-  { moves: 7, ends: 157_000 },
-  { moves: 7, ends: 165_000 },
-  { moves: 7, ends: 157_000 },
-  { moves: 7, ends: 157_000 },
-  { moves: 10, ends: 155_000 },
+  { moves: 5, ends: 85_000 },
+  { moves: 5, ends: 105_000 },
+  { moves: 5, ends: 100_000 },
+  { moves: 5, ends: 100_000 },
+  { moves: 6, ends: 100_000 },
 ];
-/** How long bots think in a turn. Without a person among the generals, they take as long as people would. */
-const TURN_PACE = { withGeneral: [800, 1600], alone: [3000, 7000] } as const;
+/** How long bots think in a turn. Without a person among the generals, they take as long as practised people would. */
+const TURN_PACE = { withGeneral: [500, 1000], alone: [1000, 3000] } as const;
 
 /** A match keeps its first deadline while people come and go, so that the commanders' times can be compared. */
 function turnLimits(room: RoomState, people: readonly Seat[]): RedLimits {
@@ -36,7 +39,10 @@ function turnLimits(room: RoomState, people: readonly Seat[]): RedLimits {
   return { moves, ends: runningMatch(room.match).turns[0]?.ends ?? ends };
 }
 
-/** Overrides the room's settings in the header. Messengers walk slowly enough to be tapped, and there are no last orders. */
+/**
+ * Overrides the room's settings in the header. There are no last orders. The pace and the deadline are fixed before the game
+ * begins, because a change in either would tell the defenders what the commander has spent.
+ */
 export function versusRules(
   room: RoomState,
   people: readonly Seat[],
@@ -44,7 +50,7 @@ export function versusRules(
   const isMatch = room.red !== null && isTurn(room, room.red);
   const redLimits = isMatch ? turnLimits(room, people) : SOLO_LIMITS;
   return {
-    valley: { ...room.settings.valley, walk: [4000, 6000] },
+    valley: { ...room.settings.valley, walk: VERSUS_WALK },
     night: redLimits.ends,
     dawn: 0,
     redLimits,

@@ -25,7 +25,7 @@ function coverAfter(game: RunningGame, { series }: RoomState): { readonly idle: 
       // Among friends, these wait for anyone who is connected.
       return series === undefined ? { idle: Infinity, absent: 30_000 } : BOT_TAKEOVER_MS;
     case 'match':
-      return { idle: 20_000, absent: 8000 };
+      return { idle: 15_000, absent: 8000 };
   }
 }
 

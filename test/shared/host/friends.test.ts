@@ -95,13 +95,12 @@ describe('a friend who commands the red army', () => {
     const { table, walking, order } = await inGame('P1 A2');
     const [first, second, third] = walking();
     expect(table.friends.map(({ view }) => view.game.header.redLimits)).toEqual(
-      Array(2).fill({ moves: 7, ends: 157_000 }),
+      Array(2).fill({ moves: 5, ends: 85_000 }),
     );
     const moves = [
       { type: 'capture', ...first },
       { type: 'hold', ...second },
       { type: 'raid', seat: 'A1' },
-      { type: 'raid', seat: 'A2' },
     ];
     for (const move of moves) expect(await order(move)).toBe('done');
     await table.world.restart();
@@ -124,16 +123,15 @@ describe('a friend who commands the red army', () => {
       'captured',
       'diverted',
       'crashed',
-      'crashed',
       'departed',
     ]);
     expect(events.some(({ type, letter }) => type === 'delivered' && letter === second.letter)).toBe(true);
     expect(events.some(({ type }) => type === 'recovered')).toBe(true);
   });
 
-  it('has six moves and 105 seconds when playing alone, which is no match', async () => {
+  it('has six moves and 80 seconds when playing alone, which is no match', async () => {
     const { redLimits, match } = await stopped(await open('P1'), { red: 'm1' });
-    expect([redLimits, match]).toEqual([{ moves: 6, ends: 105_000 }, undefined]);
+    expect([redLimits, match]).toEqual([{ moves: 6, ends: 80_000 }, undefined]);
   });
 
   it('triggers no view update for the other players by making a move', async () => {
@@ -152,7 +150,7 @@ describe('a friend who commands the red army', () => {
         settings: { ...table.room.state.settings, valley: { ...settings.valley, capture } },
       });
       const { events } = await table.playVersus();
-      winners.push([table.friends[1].view.versus.winner, events.at(-1).at === 157_000]);
+      winners.push([table.friends[1].view.versus.winner, events.at(-1).at === 85_000]);
     }
     await stopped(table, { red: 'm2' });
     expect(winners).toEqual([

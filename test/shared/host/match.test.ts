@@ -90,7 +90,7 @@ describe('a match', () => {
     for (let turn = 0; turn < 3; turn += 1) await room.play();
     const [first, second] = room.versus().match.ladder;
     expect(first.member).toBe('m3');
-    expect(first.seconds).toBeGreaterThan(second.seconds + 30);
+    expect(first.seconds).toBeGreaterThan(second.seconds + 20);
     await room.begin();
     expect(room.versus().match).toMatchObject({ ladder: [], isOver: false });
   });
@@ -120,7 +120,7 @@ describe('a match', () => {
     await room.play();
     const early = await room.join();
     expect(room.versus().match.waiting).toEqual([early.member, 'm1']);
-    expect((await room.play()).battle.header.redLimits).toEqual({ moves: 7, ends: 157_000 });
+    expect((await room.play()).battle.header.redLimits).toEqual({ moves: 5, ends: 85_000 });
     await room.play();
     await room.join();
     expect(room.versus().match).toMatchObject({ isOver: true, waiting: [] });
@@ -198,7 +198,7 @@ describe('a match', () => {
     room.table.room = await room.table.world.host.rooms.find(room.table.room.code);
     for (const friend of room.friends) friend.enter(room.table.room);
     const second = await room.finish();
-    expect(second.wasted).toBeGreaterThan(10);
+    expect(second.wasted).toBeGreaterThan(5);
     expect(room.versus().match.ladder.map((rung) => rung.seconds)).toEqual(
       expect.arrayContaining([seconds, second.seconds]),
     );
@@ -234,9 +234,56 @@ it('an officer who has just resent a request keeps their seat while the desk mak
     await room.settled(() => officer.act({ type: 'prepare', to: GENERALS, n: 1 }));
     for (const { letter, copy } of [...room.table.room.game.state.messengers.values()])
       room.friends[1].act({ type: 'capture', letter, copy });
-    await room.table.wait(23);
+    await room.table.wait(12);
   }
   expect([room.table.room.state.phase, room.table.room.state.chairs.get('P1').bot]).toEqual(['playing', false]);
+});
+
+describe('the defenders’ pages', () => {
+  /**
+   * What each defender's page holds at every second of a turn. The commander captures two of the first three letters, so that the
+   * armies have to wait and resend, and then makes these moves on a copy of the third, which never arrives.
+   */
+  async function pagesWith(size, isOfficerIdle, unseenMoves) {
+    const room = await open(size);
+    const red = await room.begin();
+    const commander = room.friends.find(({ member }) => member === red);
+    const defenders = room.friends.filter((friend) => friend !== commander);
+    const walking = () => [...room.table.room.game.state.messengers.values()];
+    await room.table.wait(30, () => walking().length > 0);
+    const [first, second, third] = walking();
+    await room.settled(() => {
+      for (const { letter } of [first, second]) commander.act({ type: 'capture', letter, copy: 1 });
+      for (const [type, copy] of unseenMoves) commander.act({ type, letter: third.letter, copy });
+    });
+    for (const officer of room.withRole(isProposer)) officer.idle = isOfficerIdle;
+    const pages = [];
+    while (room.table.room.state.phase === 'playing') {
+      pages.push(defenders.map(({ view, play }) => structuredClone({ view, play })));
+      await room.table.wait(1);
+    }
+    return { pages, movesLeft: room.table.room.state.match.turns[0].movesLeft };
+  }
+
+  it.each([
+    [2, 'plays'],
+    [3, 'plays'],
+    [3, 'is idle'],
+    [5, 'plays'],
+  ])(
+    'are the same whether or not the commander has moves left, among %i people whose officer %s',
+    async (size, officer) => {
+      const saving = await pagesWith(size, officer === 'is idle', []);
+      const spent = await pagesWith(size, officer === 'is idle', [
+        ['copy', 1],
+        ['hold', 2],
+        ['capture', 2],
+      ]);
+      expect([saving.movesLeft, spent.movesLeft]).toEqual([3, 0]);
+      expect(saving.pages.length).toBeGreaterThan(30);
+      expect(spent.pages).toEqual(saving.pages);
+    },
+  );
 });
 
 describe('the only person among the generals', () => {
@@ -257,13 +304,13 @@ describe('the only person among the generals', () => {
     lapse(room.withRole(isAcceptor)[0]);
     const { counts, seconds } = await room.finish();
     expect([counts, room.versus().winner]).toEqual([true, 'blue']);
-    expect(seconds).toBeLessThan(75);
+    expect(seconds).toBeLessThan(55);
   });
 });
 
 describe('a defender', () => {
-  /** A commander who does nothing lasts about 50 s against quick defenders, and a good one about 120 s. */
-  const FAIR_SECONDS = 75;
+  /** A commander who does nothing lasts about 35 s against quick defenders, and a good one about 70 s. */
+  const FAIR_SECONDS = 55;
 
   /** Plays a turn in which `cheat` is called every second for a defender who makes no other move. */
   async function playWith(room, isRole, cheat) {
@@ -281,7 +328,7 @@ describe('a defender', () => {
   const nextNumber = ({ play }) => 1 + 3 * (play.proposer.prepared.size + 1) * 2;
   const answerLate = (general, second) => {
     const move = generalBot(general.play);
-    if (move !== null && second * 1000 - (general.play.received.get(move.re)?.firstAt ?? 0) >= 18_000)
+    if (move !== null && second * 1000 - (general.play.received.get(move.re)?.firstAt ?? 0) >= 14_000)
       general.act(move);
   };
   const keepSilent = (general) => {
@@ -294,7 +341,7 @@ describe('a defender', () => {
     ['keeps the bot away from the officer’s seat', isProposer, (officer) => officer.act({ type: 'write', entry: {} })],
     ['takes the officer’s seat back and waits', isProposer, reclaim],
     ['takes a general’s seat back and waits', isAcceptor, reclaim],
-    ['answers each letter after 18 seconds', isAcceptor, answerLate],
+    ['answers each letter after 14 seconds', isAcceptor, answerLate],
     ['reads letters and never replies', isAcceptor, keepSilent],
     [
       'asks again every ten seconds',
@@ -304,7 +351,7 @@ describe('a defender', () => {
     [
       'asks again instead of proposing',
       isProposer,
-      (officer, second) => second % 19 === 1 && officer.act({ type: 'prepare', to: GENERALS, n: nextNumber(officer) }),
+      (officer, second) => second % 16 === 1 && officer.act({ type: 'prepare', to: GENERALS, n: nextNumber(officer) }),
     ],
   ])('who %s gives a friend no good time', async (_, isRole, cheat) => {
     for (const size of [3, 4]) {

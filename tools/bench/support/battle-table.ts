@@ -20,7 +20,7 @@ import { claimOf, officerBot } from '#shared/protocols/paxos/play/bots/officer-b
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '#shared/protocols/paxos/play/header.ts';
-import { isRefused, patienceInBattle } from '#shared/protocols/paxos/play/patience.ts';
+import { awaitsReplies, FRIEND, isRefused, patienceInBattle } from '#shared/protocols/paxos/play/patience.ts';
 import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import { gather, pass, type Friend, type Habits } from './friend.ts';
 import { SimulatedHost } from './simulated-host.ts';
@@ -70,9 +70,7 @@ interface Person {
 }
 
 const RESEND_MS = 30_000;
-/** Against a friend, the least time between two resends. */
-const AGAIN_MS = 20_000;
-/** The same for an announcement, which needs no reply. */
+/** Against a friend, the least time between two announcements. */
 const NEWS_MS = 12_000;
 const LONGEST_BACK_OFF_MS = 10_000;
 
@@ -142,7 +140,7 @@ function moveAgainstFriend(view: PlayerView, now: number, hasRival: boolean): Pl
     return { type: 'announce', to, value: news.value };
   }
   const isTimeOut = move?.type === 'prepare' && view.proposer.highest > 0 && view.mishap !== 'raid' && !isRefused(view);
-  return isTimeOut ? (resend(view, now, AGAIN_MS) ?? (now - view.lastSentAt < AGAIN_MS ? null : move)) : move;
+  return isTimeOut ? (resend(view, now, FRIEND.silence) ?? (awaitsReplies(view, now) ? null : move)) : move;
 }
 
 function timesSent({ sent }: PlayerView): number {

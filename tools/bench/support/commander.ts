@@ -1,8 +1,9 @@
 /** A simulated friend who commands the red army. It sees only where messengers go, and needs a moment for each move. */
 import type { Dice } from '#shared/engine/game/dice.ts';
-import { RED_MOVES, redMoveIn, type RedMove } from '#shared/engine/game/commands.ts';
+import { RED_MOVE_MS, RED_MOVES, redMoveIn, type RedMove } from '#shared/engine/game/commands.ts';
 import type { RedEvent } from '#shared/engine/game/redact.ts';
 import { armyOf, isAcceptor, isProposer, quorumOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { VERSUS_WALK } from '#shared/engine/room/versus.ts';
 import type { Clock } from '#shared/host/base/clock.ts';
 import type { WireCommand } from '#shared/wire/schemas.ts';
 import type { Friend } from './friend.ts';
@@ -98,7 +99,8 @@ export class Commander {
     const completes = this.#lookout.completesMajority(departure);
     if (tactic === 'news' && at === this.#announcedAt) return armyOf(from) === armyOf(to) ? null : 'capture';
     // Replies that walk into a raided camp are lost anyway.
-    if (!completes || at - (this.#raidedAt.get(to) ?? -Infinity) < 2 * REACTION_MS + 5000) return null;
+    const reopensAt = (this.#raidedAt.get(to) ?? -Infinity) + REACTION_MS + RED_MOVE_MS.raid;
+    if (!completes || at + VERSUS_WALK[0] < reopensAt) return null;
     if (tactic === 'news')
       return this.#lookout.proposing.has(to) && left - RED_MOVES.raid >= TO_SILENCE ? 'raid' : null;
     return ({ captures: 'capture', holds: 'hold', raids: 'raid' } as const)[tactic];

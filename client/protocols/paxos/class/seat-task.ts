@@ -3,7 +3,7 @@ import { orderForToldTime, unansweredRequests } from '#shared/protocols/paxos/pl
 import type { Letter } from '#shared/protocols/paxos/letters.ts';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import { retryAt } from '#shared/protocols/paxos/play/help.ts';
-import { isRefused, WAIT_FOR_ORDER_MS, roundRefusedAt } from '#shared/protocols/paxos/play/patience.ts';
+import { isRefused, roundRefusedAt, waitForOrder } from '#shared/protocols/paxos/play/patience.ts';
 import { moveForCue } from '#shared/protocols/paxos/play/scene/moves.ts';
 import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import { isAcceptor, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
@@ -62,7 +62,12 @@ function mayYetHear({ views }: SeatViews, view: PlayerView, walkers: readonly Le
 /** In a battle, a general who has been told the time gives the order if their officer doesn't. */
 function orderFor({ learnt }: SeatViews, view: PlayerView): SeatTask | null {
   if (!isBattle(view.header) || orderForToldTime(view) === null) return null;
-  return { seat: view.seat, todo: 'order', since: (learnt.get(view.seat) ?? 0) + WAIT_FOR_ORDER_MS, begins: false };
+  return {
+    seat: view.seat,
+    todo: 'order',
+    since: (learnt.get(view.seat) ?? 0) + waitForOrder(view.header),
+    begins: false,
+  };
 }
 
 /** True if the lesson needs nothing from the seat: it is raided, it has no turn in the scene, or its part is over. */

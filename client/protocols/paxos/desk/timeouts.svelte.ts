@@ -1,7 +1,7 @@
 /** Everything on a desk that reads the clock. A tick that changes none of these values recomputes nothing else. */
 import { armyOf, isAcceptor, proposerOf } from '#shared/engine/game/seats.ts';
 import { retryAt } from '#shared/protocols/paxos/play/help.ts';
-import { awaitsReplies, WAIT_FOR_ORDER_MS } from '#shared/protocols/paxos/play/patience.ts';
+import { awaitsReplies, waitForOrder } from '#shared/protocols/paxos/play/patience.ts';
 import { useAbsence } from '#client/ui/board/absence.ts';
 import { useCast } from '#client/ui/parts/cast.ts';
 import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
@@ -60,7 +60,7 @@ export class DeskTimeouts {
     const [told] = announcementsTo(view);
     const hasOfficer = this.#cast.player(officer) !== null && this.#absenceOf(officer) === null;
     if (!hasOfficer || told === undefined || view.ends !== null || view.order !== undefined) return false;
-    return this.#clock.now < told.firstAt + WAIT_FOR_ORDER_MS;
+    return this.#clock.now < told.firstAt + waitForOrder(view.header);
   });
 
   get #isGeneralInLiveBattle(): boolean {

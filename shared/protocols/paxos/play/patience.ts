@@ -24,7 +24,7 @@ const NIGHT_SILENCE = 65_000;
 const BACKOFF = 20_000;
 
 /** How long a general who has been told the time waits for their officer, if that is a person, to give the order. */
-export const WAIT_FOR_ORDER_MS = 15_000;
+export const waitForOrder = (header: PlayerView['header']): number => (isVersus(header) ? FRIEND.order : 15_000);
 
 export function patienceOf(view: PlayerView): number {
   const { seat, slowestReply, header } = view;
@@ -60,10 +60,10 @@ function lastProgressAt(view: PlayerView): number {
 }
 
 /**
- * The waits when a person plays the red army, which sets a deadline. A reply takes about 15 seconds, and the rest of a
- * rival's round about twice that.
+ * The waits when a person plays the red army, which sets a deadline. A prompt reply takes about 9 seconds, most of it in walks, and
+ * the rest of a rival's round about half as long again.
  */
-export const FRIEND = { silence: 20_000, rival: 35_000, stagger: 5000 };
+export const FRIEND = { silence: 9000, rival: 15_000, stagger: 3000, order: 5000 };
 
 /** Against a friend: whether replies to the officer's last letters may still be under way, and could complete the round. */
 export function awaitsReplies(view: PlayerView, now: number): boolean {

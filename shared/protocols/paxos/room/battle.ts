@@ -1,6 +1,6 @@
 /** The plot of a battle without the cunning red army, and when a battle's bots move. All times are milliseconds of game time. */
 import { nextArrival } from '#shared/engine/game/delivery.ts';
-import { modeOf } from '#shared/engine/game/mode.ts';
+import { isVersus, modeOf } from '#shared/engine/game/mode.ts';
 import type { Dice } from '#shared/engine/game/dice.ts';
 import type { LetterMatch, ScriptLine } from '#shared/engine/game/network.ts';
 import {
@@ -20,7 +20,7 @@ import { honestBot } from '../play/bots/honest-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameHeader } from '../play/header.ts';
 import { isMoveDue } from '../play/progress.ts';
-import { isRefused } from '../play/patience.ts';
+import { FRIEND, isRefused } from '../play/patience.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import { officerIn } from '../referee.ts';
@@ -61,18 +61,20 @@ export function dealTurn({ settings: { armies }, people }: BattleSetup): Pick<Ga
   return officer === undefined || second !== undefined ? {} : { rival: proposerOf((armyOf(officer) % armies) + 1) };
 }
 
-/** A bot leaves the army's order to a person in its camp, until the game has stood still for this long. */
-const ORDER_MS = 30_000;
-/** An officer who has given their order gets this long to tell the other armies, before their bots find out for themselves. */
-const ANNOUNCE_MS = 15_000;
+/**
+ * How long the game has to stand still before bots act for people. Until `order`, a bot leaves the army's order to a person in its
+ * camp. Until `announce`, an officer who has given their order may tell the other armies, before their bots find out for themselves.
+ */
+const waitsForPeople = (header: GameHeader): { readonly order: number; readonly announce: number } =>
+  isVersus(header) ? { order: FRIEND.silence, announce: FRIEND.silence } : { order: 30_000, announce: 15_000 };
 /** The cunning red army decides when a bot begins a round, unless nothing has happened for this long. */
 const UNCUED_MS = 60_000;
 /** The rival gives way after this many rounds without a proposal. */
 const RIVAL_ROUNDS = 3;
 /** In a match, the rival tries again after the time that another officer needs for a whole round. */
-const RIVAL_AGAIN_MS = 40_000;
+const RIVAL_AGAIN_MS = 30_000;
 /** In a match, the longest that a bot general waits for a person to answer the same request. */
-export const ANSWER_MS = 20_000;
+const ANSWER_MS = 15_000;
 
 /** A bot's move follows from its own view. It reads `state` only to wait for people, however slowly they play. */
 export function battlePolicy(
@@ -89,7 +91,7 @@ export function battlePolicy(
       if (move?.type === 'answer') return awaitsPerson(state, view, table, move.re, now) ? null : move;
       if (move?.type !== 'order' || state.ends !== null) return move;
       const hasPerson = table.people().some((seat) => armyOf(seat) === armyOf(view.seat));
-      return hasPerson && (now - state.at < ORDER_MS || arePeopleCutOff(state)) ? null : move;
+      return hasPerson && (now - state.at < waitsForPeople(state.header).order || arePeopleCutOff(state)) ? null : move;
     },
   };
 }
@@ -155,5 +157,5 @@ function mayBeginRound(state: GameState, view: PlayerView, table: BotTable<Playe
   if (acceptorsOf(header.armies).some((general) => isMoveDue(state, general))) return silence >= IGNORED_MS;
   // Officer 1 goes first. Its turn is long enough for any bot to think of a move.
   const turn = (pace[1] + 1000) * (seat === 'P1' ? 1 : 2);
-  return silence >= turn + (officers.length > 0 ? ANNOUNCE_MS : 0);
+  return silence >= turn + (officers.length > 0 ? waitsForPeople(header).announce : 0);
 }

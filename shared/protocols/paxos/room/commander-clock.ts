@@ -20,7 +20,7 @@ import { ruleCauseOf } from '../rules.ts';
 /** A person may take this long over each move. */
 export const FAIR_MS = 8000;
 /** Defenders who waste this much of a game that reaches its deadline have run down the clock. */
-export const STALL_MS = 30_000;
+export const STALL_MS = 25_000;
 
 /** An officer's latest prepare or proposal, with its resends. */
 interface Phase extends Pick<Request, 'kind' | 'n'> {
@@ -156,7 +156,9 @@ export class CommanderClock {
   #beginPhase({ from, kind, n }: Request, at: number): Phase {
     const last = this.#phases.get(from);
     if (last !== undefined && kind === 'prepare' && this.#people.has(from) && this.#isLeading(from)) {
-      const wasHasty = !last.isDisturbed && at - last.at < FRIEND.silence;
+      // The desk's wait is shorter than this, because most generals reply sooner than they have to.
+      const slowestReply = 2 * this.#state.header.valley.walk[1] + FAIR_MS;
+      const wasHasty = !last.isDisturbed && at - last.at < slowestReply;
       const couldPropose = last.kind === 'prepare' && !last.isDisturbed && this.#hasPromises(from, last.n);
       if (wasHasty || couldPropose) this.#delays.push({ by: from, from: last.at, to: at });
     }

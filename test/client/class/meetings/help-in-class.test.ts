@@ -7,7 +7,7 @@ import { isAcceptor, seatsOf } from '#shared/engine/game/seats.ts';
 import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
 import { generalBot, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
 import { adviceForOfficer } from '#shared/protocols/paxos/play/help.ts';
-import { isRefused, WAIT_FOR_ORDER_MS } from '#shared/protocols/paxos/play/patience.ts';
+import { isRefused, waitForOrder } from '#shared/protocols/paxos/play/patience.ts';
 import { readRecord } from '#shared/protocols/paxos/play/record.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
@@ -83,7 +83,7 @@ test('a player whose move has been due for 40 seconds is listed as idle, and one
           else
             due.set(
               key,
-              before.get(key) ?? now + (isAcceptor(view.seat) && move.type === 'order' ? WAIT_FOR_ORDER_MS : 0),
+              before.get(key) ?? now + (isAcceptor(view.seat) && move.type === 'order' ? waitForOrder(view.header) : 0),
             );
           if (now - (due.get(key) ?? now) < 40_000) continue;
           expect(task, where).toBeDefined();

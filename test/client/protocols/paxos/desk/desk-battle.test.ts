@@ -151,7 +151,7 @@ describe('an officer', () => {
   test('against a friend can’t resend or ask again until the last letters could have been answered', async () => {
     const game = await asking(battle('P1', VERSUS)).sit();
     for (const retry of [/^Ask again/, /^Resend/, /^Ask again/]) {
-      await pass(game, 19);
+      await pass(game, 8);
       expect(stamps()).toEqual([]);
       await pass(game, 1);
       await tap(retry);
@@ -261,7 +261,7 @@ describe('a general', () => {
   test('whom a friend has raided sees how long that will last', async () => {
     const game = await battle('A2', VERSUS).sit();
     await pass(game.by('host', { type: 'raid', seat: 'A2' }), 3);
-    expect(screen.getByRole('timer').textContent).toBe('Back in 7 s');
+    expect(screen.getByRole('timer').textContent).toBe('Back in 2 s');
   });
 
   test('answers in one tap in the story’s scenes too', async () => {
