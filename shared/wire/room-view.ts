@@ -91,6 +91,8 @@ export interface SeriesView {
 export interface VersusView {
   /** The room's one score, for its sets and its games against a friend. */
   readonly score: BattleScore;
+  /** The battles that `score` leaves out, because one person played them alone. Absent if there are none. */
+  readonly alone?: BattleScore;
   /** Set if the game that has just ended was against a friend. */
   readonly winner?: Winner;
   /** Between games: whose turn it is to command the red army. Null if no such game can be played. */
@@ -108,6 +110,8 @@ export interface MatchView {
   readonly isOver: boolean;
   /** The generals who have guessed best. Null unless somebody has guessed right. */
   readonly guessers: (Guesses & { readonly members: readonly Member[] }) | null;
+  /** Until the next game: those whom the result names, and who have left since. Absent if there are none. */
+  readonly left?: readonly { readonly member: Member; readonly name: string }[];
 }
 
 /** The set of four to which the room's current or last battle belongs. */

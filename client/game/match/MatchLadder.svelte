@@ -2,7 +2,7 @@
   import type { MatchView, RoomView } from '#shared/wire/room-view.ts';
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { nameIn, timeWords } from '../model/match-words.ts';
+  import { hasWinner, nameIn, timeWords } from '../model/match-words.ts';
 
   /** The commanders' times as bars that run towards the deadline, and below them those who are still to command. */
   let { view, match }: { view: RoomView; match: MatchView } = $props();
@@ -21,7 +21,7 @@
 <ol aria-label={m.match_ladder()}>
   {#each match.ladder as { member, place: rank, seconds, movesLeft, below } (member)}
     <li class={{ own: member === view.you.member, first: rank === 1 }} style:--held={seconds / deadline}>
-      {#if match.isOver && rank === 1}
+      {#if hasWinner(match) && rank === 1}
         <span><Icon name="host" /><span class="hidden">{rank}</span></span>
       {:else}
         <span class="place">{rank}</span>

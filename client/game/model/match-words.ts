@@ -9,8 +9,9 @@ import { capitalised, listed } from '../../ui/words/text.ts';
 
 export const timeWords = (seconds: number): string => formatGameTime(seconds * 1000);
 
-export function nameIn({ seats, red, watchers }: RoomView, member: Member | null): string {
-  const person = [...seats, red, ...watchers].find((one) => member !== null && one?.member === member);
+export function nameIn({ seats, red, watchers, versus }: RoomView, member: Member | null): string {
+  const people = [...seats, red, ...watchers, ...(versus?.match?.left ?? [])];
+  const person = people.find((one) => member !== null && one?.member === member);
   return person === undefined ? m.match_gone() : (person?.name ?? m.room_nameless());
 }
 
@@ -30,7 +31,12 @@ export function turnHeadline(view: RoomView, turn: Turn): Headline | null {
   return { words: m.match_held_them({ time }), won: leads ? true : null };
 }
 
-export function ladderHeadline(view: RoomView, { ladder, isOver }: MatchView): Headline {
+/** A match has a winner only if there was somebody to beat. */
+export const hasWinner = ({ ladder, isOver }: MatchView): boolean => isOver && ladder.length > 1;
+
+export function ladderHeadline(view: RoomView, match: MatchView): Headline {
+  const { ladder, isOver } = match;
+  if (isOver && !hasWinner(match)) return { words: m.match_no_winner(), won: null };
   const leaders = ladder.filter(({ place: rank }) => rank === 1);
   const [first] = leaders;
   if (first === undefined) return { words: m.match_no_time(), won: null };

@@ -2,6 +2,7 @@
   import type { PlayerHeader } from '#shared/engine/game/header.ts';
   import { modeOf } from '#shared/engine/game/mode.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { sumOf } from '#shared/engine/room/battle-set.ts';
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
@@ -106,9 +107,8 @@
     {#if view.set?.next}
       <SetScore set={view.set} />
     {:else if view.versus?.winner !== undefined && match?.last === undefined}
-      <b>
-        {m.versus_score(view.versus.score)}
-      </b>
+      {const { score, alone } = $derived(view.versus)}
+      <b>{m.versus_score(alone ? sumOf([score, alone]) : score)}</b>
     {/if}
     {#if !view.you.host}
       <p class="muted one-line" data-cuts>

@@ -8,7 +8,7 @@ import type { Names } from '../../ui/words/named-cast.ts';
 
 const nightIn = ({ campaign, game }: RoomView) => campaign?.nights.find(({ session }) => session === game?.session);
 
-/** The names of everyone who is in the room or played its last night, by pseudonym. Empty in a solo game. */
+/** The names of everyone who is in the room, played its last night or is in its match's result, by pseudonym. Empty in a solo game. */
 export function namesByPseudonym(view: RoomView): ReadonlyMap<string, string> {
   if (isSoloCode(view.code)) return new Map();
   const { seats, watchers, red } = view;
@@ -18,6 +18,7 @@ export function namesByPseudonym(view: RoomView): ReadonlyMap<string, string> {
     ...watchers,
     red,
     ...(nightIn(view)?.players ?? []),
+    ...(view.versus?.match?.left ?? []),
   ];
   return new Map(people.flatMap((one) => (one?.member && one.name !== null ? [[one.member, one.name] as const] : [])));
 }

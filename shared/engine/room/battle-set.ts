@@ -34,6 +34,8 @@ export interface Sets {
   readonly battles: readonly (BattleResult & { readonly session: string; readonly alone?: true })[];
   /** The room's score. It covers every set and every game against a friend, less the battles that were played alone. */
   readonly total: BattleScore;
+  /** The score of those battles. Absent until one has been played. */
+  readonly alone?: BattleScore;
   /** For each part, the members who have had it in any set, the latest last. */
   readonly turns: BattleResult['parts'];
 }
@@ -57,8 +59,14 @@ export function withResult(sets: Sets, battle: Sets['battles'][number], isHere: 
     const others = (sets.turns[part] ?? []).filter((one) => isHere(one) && !members.includes(one));
     return [part, [...others, ...members]] as const;
   });
-  const total = sumOf([sets.total, scoreOf(battle.alone ? [] : [battle])]);
-  return { battles: [...setSoFar(sets), battle], total, turns: { ...sets.turns, ...Object.fromEntries(turns) } };
+  const tally = battle.alone ? 'alone' : 'total';
+  const score = sumOf([sets[tally] ?? scoreOf([]), scoreOf([battle])]);
+  return {
+    ...sets,
+    battles: [...setSoFar(sets), battle],
+    [tally]: score,
+    turns: { ...sets.turns, ...Object.fromEntries(turns) },
+  };
 }
 
 /** Adds a versus game to the score, and records its commander, because that job rotates like any other part. */

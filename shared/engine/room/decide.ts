@@ -11,7 +11,7 @@ import { settingTableOf, type RoomSettings } from './settings.ts';
 import { awaitsHost } from './parts/intermission.ts';
 import { seenSeatOrRed, isCoveredByBot, seatOf, seatOrRedOf, type SeatOrRed } from './parts/members.ts';
 import type { RoomState } from './state.ts';
-import { changeSides, isTurn, seatForTurn } from './versus.ts';
+import { changeSides, isMatchRunning, isTurn, seatForTurn } from './versus.ts';
 import type { Outline } from '../game/outline.ts';
 
 export type RoomDecision =
@@ -41,7 +41,7 @@ export function decideRoom(
     case 'stand':
       return done(...(seatOrRedOf(room, by) === null ? [] : [{ type: 'stood', member: by } as const]));
     case 'leave':
-      return by === room.host ? refuse('host-stays') : done({ type: 'left', member: by });
+      return by === room.host ? refuse('host-stays') : done(leaving(room, by));
     case 'take-over':
       if (by === room.host) return done();
       return isHostGone ? done({ type: 'took-over', member: by }) : refuse('host-here');
@@ -64,9 +64,15 @@ export function decideRoom(
     case 'start':
     case 'end-match':
     case 'release':
-      return by === room.host ? decideForHost(outline, room, command, session) : refuse('not-host');
+      return by === room.host ? decideForHost(outline, room, command, by, session) : refuse('not-host');
   }
 }
+
+const leaving = (room: RoomState, member: Member): Extract<RoomEvent, { type: 'left' }> => ({
+  type: 'left',
+  member,
+  ...(isMatchRunning(room) && { forfeits: true }),
+});
 
 /** Whether the command changes the seating. In a class's room, only the class may do that. */
 function isSeating({ settings }: RoomState, command: RoomCommand): boolean {
@@ -81,7 +87,13 @@ type HostsCommand = Extract<
   { type: 'fill' | 'remove' | 'settle' | 'speed' | 'start' | 'end-match' | 'release' }
 >;
 
-function decideForHost(outline: Outline, room: RoomState, command: HostsCommand, session: string): RoomDecision {
+function decideForHost(
+  outline: Outline,
+  room: RoomState,
+  command: HostsCommand,
+  by: Member,
+  session: string,
+): RoomDecision {
   switch (command.type) {
     case 'fill':
       return done(
@@ -92,7 +104,7 @@ function decideForHost(outline: Outline, room: RoomState, command: HostsCommand,
     case 'remove':
       if (command.member === room.host) return refuse('host-stays');
       return room.members.has(command.member)
-        ? done({ type: 'left', member: command.member, removed: true })
+        ? done({ ...leaving(room, command.member), removed: true })
         : refuse('unknown-member');
     case 'settle':
       return room.phase === 'playing' ? refuse('game-on') : settle(outline, room, command.settings);
@@ -104,7 +116,7 @@ function decideForHost(outline: Outline, room: RoomState, command: HostsCommand,
     case 'end-match':
       if (room.phase === 'playing') return refuse('game-on');
       if (room.match === undefined) return refuse('no-record');
-      return done(...(room.match.isOver ? [] : [{ type: 'match-ended' } as const]));
+      return done(...(room.match.isOver ? [] : [{ type: 'match-ended', by } as const]));
     case 'start': {
       if (room.phase === 'playing') return refuse('game-on');
       if (room.frozen !== null) return refuse('frozen');

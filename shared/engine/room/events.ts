@@ -78,8 +78,11 @@ export type RoomEvent =
   | { readonly type: 'took-over'; readonly member: Member }
   /** The member's token is replaced. The old token stops working. */
   | { readonly type: 'rekeyed'; readonly member: Member; readonly token: string }
-  /** `removed`: the host removed the member. From then on, new members need the host's approval. */
-  | { readonly type: 'left'; readonly member: Member; readonly removed?: true }
+  /**
+   * `removed`: the host removed the member. From then on, new members need the host's approval. `forfeits`: a match was running,
+   * and it gives new members no turn.
+   */
+  | { readonly type: 'left'; readonly member: Member; readonly removed?: true; readonly forfeits?: true }
   | { readonly type: 'sat'; readonly member: Member; readonly seat: Seat; readonly program?: true }
   /** The member becomes a partner of this seat's player. A partner sees the seat's log but cannot act. */
   | { readonly type: 'paired'; readonly member: Member; readonly seat: Seat }
@@ -109,8 +112,8 @@ export type RoomEvent =
       readonly versus?: VersusResult;
       readonly turn?: TurnResult;
     }
-  /** The host has ended the match before everyone had a turn. */
-  | { readonly type: 'match-ended' }
+  /** The host has ended the match before everyone had a turn. Without `by`, a turn that wasn't played again gets no time. */
+  | { readonly type: 'match-ended'; readonly by?: Member }
   /** A night of a campaign has been judged. */
   | { readonly type: 'scored'; readonly session: string; readonly score: Score }
   | { readonly type: 'readied'; readonly member: Member; readonly on: boolean; readonly again?: true }

@@ -35,7 +35,7 @@ export interface Turn extends TurnResult {
   /** Null if the commander left during the game. */
   readonly commander: Member | null;
   readonly session: string;
-  /** Whether the turn is on the ladder. */
+  /** False if the turn is to be played again, or its commander wasn't owed one. */
   readonly counts: boolean;
 }
 
@@ -49,7 +49,14 @@ export interface Match {
   readonly turns: readonly Turn[];
   readonly guesses: Readonly<Record<Member, Guesses>>;
   readonly isOver: boolean;
-  /** The commanders and guessers who have left the room since the match ended. They keep their places. */
+  /** The host who ended it early. */
+  readonly endedBy?: Member;
+  /**
+   * Once somebody has left the running match, only these members can still get a turn. A room can't tell a newcomer from a
+   * player who has come back for a second one.
+   */
+  readonly entrants?: readonly Member[];
+  /** Those whom the result names, and who have left the room since the match ended. They keep their places. */
   readonly leftAfterEnd?: readonly Member[];
 }
 
@@ -61,10 +68,13 @@ export const runningMatch = (match: Match | undefined): Match => (match?.isOver 
 const turnOf = ({ turns }: Match, member: Member | null): Turn | undefined =>
   turns.find(({ commander, counts }) => counts && commander === member);
 
+const isOwedTurn = (match: Match, member: Member): boolean =>
+  turnOf(match, member) === undefined && match.entrants?.includes(member) !== false;
+
 /** Those of these players who are still owed a turn, in the same order. */
 export function stillToCommand(match: Match, players: readonly Member[]): readonly Member[] {
   const left = match.isOver ? 0 : MAX_TURNS - match.turns.filter(({ counts }) => counts).length;
-  return players.filter((player) => turnOf(match, player) === undefined).slice(0, left);
+  return players.filter((player) => isOwedTurn(match, player)).slice(0, left);
 }
 
 export function withTurn(
@@ -76,7 +86,7 @@ export function withTurn(
   // A turn is repeated for stalling only once, so that slow defenders can still finish a match.
   const wasStalled = match.turns.some((turn) => turn.commander === commander && turn.foul?.kind === 'stall');
   const isFair = foul === undefined || (foul.kind === 'stall' && wasStalled);
-  const counts = commander !== null && !stopped && isFair && turnOf(match, commander) === undefined;
+  const counts = commander !== null && !stopped && isFair && isOwedTurn(match, commander);
   const guesses = { ...match.guesses };
   for (const { member, value, stands } of counts ? predictions : []) {
     const { right = 0, made = 0 } = guesses[member] ?? {};
@@ -86,13 +96,14 @@ export function withTurn(
   const isRepeated = (turn: Turn): boolean =>
     turn.commander === commander && turn.foul?.by === foul?.by && turn.foul?.kind === foul?.kind;
   const earlier = match.turns.filter((turn) => turn.counts || (turn.foul !== undefined && !isRepeated(turn)));
-  return { turns: [...earlier, { ...played, counts }], guesses, isOver: false };
+  return { ...match, turns: [...earlier, { ...played, counts }], guesses };
 }
 
 /** Leaving a running match forfeits it, but nobody's leaving changes a final result. */
 export function withLeaver(match: Match, member: Member): Match {
-  const hasResult = turnOf(match, member) !== undefined || member in match.guesses;
-  return match.isOver && hasResult ? { ...match, leftAfterEnd: [...(match.leftAfterEnd ?? []), member] } : match;
+  const isNamed =
+    member in match.guesses || match.turns.some(({ commander, foul }) => [commander, foul?.by].includes(member));
+  return match.isOver && isNamed ? { ...match, leftAfterEnd: [...(match.leftAfterEnd ?? []), member] } : match;
 }
 
 const isRanked = (match: Match, member: Member, isInRoom: (member: Member) => boolean): boolean =>
@@ -112,16 +123,29 @@ type Mark = Pick<Rung, 'seconds' | 'movesLeft' | 'below'>;
 const byMark = (a: Mark, b: Mark): number =>
   b.seconds - a.seconds || b.movesLeft - a.movesLeft || Number('below' in a) - Number('below' in b);
 
+/**
+ * The turn that gives a member their time. If the host ended the match before a turn could be played again, that turn stands as
+ * far as it got, so that ending a match doesn't get rid of a rival.
+ */
+function rankedTurnOf(match: Match, member: Member): Turn | undefined {
+  if (match.endedBy === undefined || !isOwedTurn(match, member)) return turnOf(match, member);
+  return match.turns.filter(({ commander }) => commander === member).toSorted(byMark)[0];
+}
+
+/** The defender who spoilt a turn, or the host who stopped it and then ended the match. */
+const spoilerOf = ({ endedBy }: Match, { commander, foul, stopped }: Turn): Member | undefined =>
+  foul?.by ?? (stopped && endedBy !== commander ? endedBy : undefined);
+
 /** Ranks the commanders, the best first, without those who left before the match ended. */
 export function ladderOf(match: Match, isInRoom: (member: Member) => boolean): readonly Rung[] {
-  const turns = match.turns.flatMap(({ commander, counts, session, seconds, movesLeft }) =>
-    counts && commander !== null && isRanked(match, commander, isInRoom)
-      ? [{ member: commander, session, seconds, movesLeft }]
-      : [],
-  );
+  const turns = match.turns.flatMap((turn) => {
+    const { commander: member, session, seconds, movesLeft } = turn;
+    const isOnLadder = member !== null && rankedTurnOf(match, member) === turn && isRanked(match, member, isInRoom);
+    return isOnLadder ? [{ member, session, seconds, movesLeft }] : [];
+  });
   const marked = turns.map((turn) => {
     const wronged = turns.filter(({ member }) =>
-      match.turns.some(({ commander, foul }) => commander === member && foul?.by === turn.member),
+      match.turns.some((other) => other.commander === member && spoilerOf(match, other) === turn.member),
     );
     const limits = wronged.map(({ member, seconds, movesLeft }) => ({ seconds, movesLeft, below: member }));
     const mark = [turn, ...limits].reduce<Mark>((worst, one) => (byMark(one, worst) > 0 ? one : worst), turn);

@@ -69,6 +69,12 @@ export function isTurn(room: RoomState, commander: Member): boolean {
   return playsMatches({ ...room, red: commander }) && playersIn(room).some((player) => player !== commander);
 }
 
+/** Whether a match has begun, and isn't over. Its first turn is part of it. */
+export function isMatchRunning(room: RoomState): boolean {
+  const hasCommander = room.phase === 'playing' && [...room.held.values()].includes('red');
+  return room.match?.isOver === false || (hasCommander && playsMatches(room));
+}
+
 /** The players, beginning with whoever has waited longest to command. */
 function byLongestWait(room: RoomState): readonly Member[] {
   const had = room.sets?.turns['red'] ?? [];

@@ -1,6 +1,7 @@
 import { decideRoomInternal } from '../../engine/room/decide.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { sameName } from '../../engine/room/names.ts';
+import { leaversInResult } from '../../engine/room/parts/match.ts';
 import { isOpenToJoin, memberWith } from '../../engine/room/parts/members.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { JoinRequestView } from '../../wire/room-view.ts';
@@ -156,13 +157,16 @@ export class RoomMembers {
     } else writer.run(null, { who: by }, () => pending.runInternal({ type: 'rekey', member, token }), answer);
   }
 
-  /** After a change of members: forgets the names of those who left, and the requests that no longer apply. */
+  /** After a change of members or phase: forgets the names of those who left, and the requests that no longer apply. */
   prune(): void {
     const { pending } = this.#room;
     const { members } = pending.durable.state;
-    for (const member of this.#names.keys()) {
-      if (!members.has(member) && !pending.state.members.has(member)) this.rename(member, null);
-    }
+    const kept = new Set([
+      ...members.keys(),
+      ...pending.state.members.keys(),
+      ...leaversInResult(pending.durable.state),
+    ]);
+    for (const member of this.#names.keys()) if (!kept.has(member)) this.rename(member, null);
     for (const token of members.values()) this.#requests.withdraw(token);
     for (const { whose } of this.#requests.waiting) {
       if (!whose.startsWith(NEW) && !members.has(whose)) this.#requests.drop(whose);

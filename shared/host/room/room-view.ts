@@ -12,6 +12,7 @@ import { isNewRole, mayOpenGame, mayRepeat, nightsSoFar } from '../../engine/roo
 import type { Member } from '../../engine/room/events.ts';
 import type { LessonPartView } from '../../engine/room/hosting.ts';
 import { awaitsHost } from '../../engine/room/parts/intermission.ts';
+import { leaversInResult } from '../../engine/room/parts/match.ts';
 import { seatOf } from '../../engine/room/parts/members.ts';
 import type { RoomState } from '../../engine/room/state.ts';
 import { bestGuessers, ladderOf, NEW_MATCH, runningMatch } from '../../engine/room/match.ts';
@@ -178,7 +179,7 @@ function predictionsFor({ phase, predictions = [] }: RoomState, viewer: Member):
   return predictions.filter(({ member }) => phase === 'over' || member === viewer);
 }
 
-function versusOf({ state, game, presence }: ViewedRoom): VersusView {
+function versusOf({ state, game, presence, names }: ViewedRoom): VersusView {
   const isHere = (member: Member): boolean => presence.tabsOf(member) > 0;
   const hasMatch =
     state.phase === 'playing'
@@ -186,25 +187,32 @@ function versusOf({ state, game, presence }: ViewedRoom): VersusView {
       : state.match !== undefined || (game !== null && playsMatches(state));
   const isOver = state.phase === 'over' && game !== null && isVersus(game.header);
   const mayStart = state.phase !== 'playing' && settingsInEffect(state).versus;
+  const { total, alone } = state.sets ?? NO_SET_STANDINGS;
   return {
-    score: (state.sets ?? NO_SET_STANDINGS).total,
+    score: total,
+    ...(alone && { alone }),
     ...(isOver && { winner: state.versus?.winner ?? null }),
     next: mayStart ? nextCommander(state, isHere) : null,
-    ...(hasMatch && { match: matchOf(state, isHere) }),
+    ...(hasMatch && { match: matchOf(state, names, isHere) }),
   };
 }
 
-function matchOf(state: RoomState, isHere: (member: Member) => boolean): MatchView {
+function matchOf(state: RoomState, names: ViewedRoom['names'], isHere: (member: Member) => boolean): MatchView {
   const isPlaying = state.phase === 'playing';
   const match = isPlaying ? runningMatch(state.match) : (state.match ?? NEW_MATCH);
   const last = isPlaying ? undefined : match.turns.at(-1);
   const isInRoom = (member: Member): boolean => state.members.has(member);
+  const left = leaversInResult(state).flatMap((member) => {
+    const name = names.get(member);
+    return name === undefined ? [] : [{ member, name }];
+  });
   return {
     ladder: ladderOf(match, isInRoom),
     waiting: match.isOver ? [] : turnsToCome(state, isHere),
     ...(last && { last }),
     isOver: match.isOver,
     guessers: bestGuessers(match, isInRoom),
+    ...(left.length > 0 && { left }),
   };
 }
 

@@ -284,7 +284,7 @@ export class Room implements RegistryItem {
       const begun = game !== before.game;
       this.presence.sendEvents();
       this.turnedAway.follow(before.state, state);
-      if (state.members !== before.state.members) this.members.prune();
+      if (state.members !== before.state.members || state.phase !== before.state.phase) this.members.prune();
       if (changesViews(before.state, state) || begun || wasRunning !== game?.running) this.presence.changed();
       else this.presence.partsChanged();
       this.#closeIfOver();

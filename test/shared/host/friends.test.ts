@@ -134,6 +134,18 @@ describe('a friend who commands the red army', () => {
     expect([redLimits, match]).toEqual([{ moves: 6, ends: 80_000 }, undefined]);
   });
 
+  it('is told the score of the battles that they played alone, beside the room’s', async () => {
+    const table = await open('P1');
+    for (const swap of [false, true]) {
+      await table.start(swap);
+      await table.finish();
+    }
+    table.friends[0].arrange({ type: 'start', red: 'm1' });
+    await table.world.settle();
+    await table.finish();
+    expect(table.friends[0].view.versus).toMatchObject({ score: { blue: 1, red: 0 }, alone: { blue: 2, red: 0 } });
+  });
+
   it('triggers no view update for the other players by making a move', async () => {
     const { table, walking, order } = await inGame();
     const views = table.friends.map(({ view }) => view);

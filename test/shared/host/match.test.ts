@@ -6,6 +6,7 @@ import { Commander } from '../../../tools/bench/support/commander.ts';
 import { Friend } from '../../../tools/bench/support/friend.ts';
 import { isAcceptor, isProposer } from '#shared/engine/game/seats.ts';
 import { friendsSettings } from '#shared/engine/room/battle.ts';
+import { roomStream } from '#shared/host/base/stream-names.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
 import { generalBot, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
 
@@ -145,10 +146,14 @@ describe('a match', () => {
     expect([room.ladder(), room.versus().match.waiting]).toEqual([[], ['m4', 'm1']]);
   });
 
-  it('keeps its result when the winner and the best guesser leave afterwards, also through a restart', async () => {
+  it('keeps its result, with the names, when the players leave afterwards, also through a restart', async () => {
     const room = await open(3, { m3: 'captures' });
     for (let turn = 0; turn < 3; turn += 1) await room.play();
-    const result = room.versus().match;
+    const left = [
+      { member: 'm2', name: 'Friend 2' },
+      { member: 'm3', name: 'Friend 3' },
+    ];
+    const result = { ...room.versus().match, left };
     expect([result.ladder[0].member, result.guessers]).toEqual(['m3', expect.any(Object)]);
     for (const guest of room.friends.slice(1)) await room.settled(() => guest.arrange({ type: 'leave' }));
     expect(room.versus().match).toEqual(result);
@@ -156,6 +161,55 @@ describe('a match', () => {
     const restarted = await room.table.world.host.rooms.find(room.table.room.code);
     await room.settled(() => room.host.enter(restarted));
     expect(room.versus().match).toEqual(result);
+  });
+
+  it('deletes the name of a commander who left after its end once the next game begins', async () => {
+    const room = await open(3);
+    const storedNames = async () => [...(await room.table.world.store.names(roomStream(room.table.room.code))).keys()];
+    for (let turn = 0; turn < 3; turn += 1) await room.play();
+    await room.settled(() => room.friends[1].arrange({ type: 'leave' }));
+    expect(await storedNames()).toEqual(['m1', 'm2', 'm3']);
+    await room.begin();
+    expect(await storedNames()).toEqual(['m1', 'm3']);
+    expect(JSON.stringify(room.host.view)).not.toContain('Friend 2');
+  });
+
+  it.each(['during', 'after'])(
+    'gives no second turn to a commander who leaves %s theirs and joins again',
+    async (when) => {
+      const room = await open(3);
+      await room.begin();
+      if (when === 'after') await room.finish();
+      await room.settled(() => room.friends[1].arrange({ type: 'leave' }));
+      await room.finish();
+      const { member } = await room.join();
+      expect(room.versus().match.waiting).toEqual(['m3', 'm1']);
+      await room.settled(() => room.host.arrange({ type: 'start', red: member }));
+      expect(await room.finish()).toMatchObject({ commander: member, counts: false });
+      await room.play();
+      await room.play();
+      expect([room.versus().match.isOver, room.ladder().toSorted()]).toEqual([true, ['m1', 'm3']]);
+      await room.begin();
+      expect(room.versus().match.waiting).toContain(member);
+    },
+  );
+
+  it.each([
+    ['spoils', { type: 'order', value: '06:00' }],
+    ['stops', { type: 'end' }],
+  ])('isn’t won by a host who %s a rival’s turn and then ends it', async (_, command) => {
+    const room = await open(2);
+    await room.settled(() => room.host.arrange({ type: 'command' }));
+    await room.play();
+    await room.begin();
+    await room.table.wait(5);
+    room.host.act(command);
+    expect(await room.finish()).toMatchObject({ commander: 'm2', counts: false });
+    await room.settled(() => room.host.arrange({ type: 'end-match' }));
+    expect(room.versus().match.ladder).toMatchObject([
+      { member: 'm2', place: 1, seconds: 5 },
+      { member: 'm1', place: 2, below: 'm2' },
+    ]);
   });
 
   it('doesn’t bring back a commander who left before its end', async () => {

@@ -20,6 +20,7 @@
   import WatcherList from './WatcherList.svelte';
   import WaitingFor from './WaitingFor.svelte';
   import PlaceBadge from './PlaceBadge.svelte';
+  import { redSeatWords } from './red-seat.ts';
   import TryOut from './TryOut.svelte';
 
   interface Props extends RoomProps {
@@ -36,7 +37,7 @@
   /** A guest's lobby begins with instructions for their role, unless they can try it. */
   const rules = $derived.by(() => {
     if (place === null) return m.lobby_watching_hint();
-    if (place === 'red') return view.versus ? m.lobby_red_versus() : cast.redGoal();
+    if (place === 'red') return redSeatWords(view) ?? cast.redGoal();
     // A lesson teaches its own rules.
     return view.lesson === null ? cast.job?.(place) : undefined;
   });

@@ -4,6 +4,7 @@
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
   import RemoveButton from '../RemoveButton.svelte';
+  import { redSeatWords } from './red-seat.ts';
   import { sentenceGap } from '#client/ui/words/text.ts';
 
   let { model, view }: RoomProps = $props();
@@ -29,7 +30,7 @@
       {/if}
     </p>
     <p class="goal small" id={uid}>
-      {view.versus ? m.lobby_red_versus() : cast.redGoal()}{sentenceGap()}{#if view.campaign !== null}
+      {redSeatWords(view) ?? cast.redGoal()}{sentenceGap()}{#if view.campaign !== null}
         {m.lobby_red_rotates()}
       {/if}
     </p>

@@ -8,6 +8,7 @@
   import { offeredProtocols } from '#client/protocol.ts';
   import PinnedBar from '../PinnedBar.svelte';
   import { startGame } from '../start-game.ts';
+  import { isMatchNext } from './red-seat.ts';
 
   /** The button with which the host starts whatever the room is set to play. Bots take the empty seats. */
   interface Props extends RoomProps {
@@ -34,7 +35,7 @@
       case 'battle':
       case 'versus':
       case 'match':
-        return m.host_start_battle();
+        return isMatchNext(view) ? m.host_start_match() : m.host_start_battle();
     }
   });
 

@@ -7,6 +7,7 @@
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { playableProtocols } from '#client/protocol.ts';
   import { scenePremise, sceneTitle } from '#client/ui/words/story.ts';
+  import { isMatchNext } from '../lobby/red-seat.ts';
   import GamePicture, { type GameKind } from './GamePicture.svelte';
   import { roomSettingsEditor } from './settings-editor.svelte.ts';
 
@@ -32,6 +33,17 @@
     match: 'battle',
   };
   const chosen = $derived(CARDS[modeOf(view)]);
+
+  /** With a person in the red army's seat, the battle's card stands for a match. */
+  const battle = $derived(
+    isMatchNext(view)
+      ? { name: m.lobby_match(), length: m.lobby_match_length(), hint: m.lobby_match_hint() }
+      : {
+          name: m.lobby_battle(),
+          length: outline.hasCunning ? m.lobby_battle_set() : m.lobby_battle_length(),
+          hint: outline.officerCampsAlone ? m.lobby_battle_of({ protocol: cast.title() }) : m.lobby_battle_hint(),
+        },
+  );
 </script>
 
 {#snippet card(kind: GameKind, name: string, length: string, onchange: () => void)}
@@ -50,12 +62,7 @@
     <fieldset>
       <legend class="hidden">{m.lobby_game()}</legend>
       <div class="games">
-        {@render card(
-          'battle',
-          m.lobby_battle(),
-          outline.hasCunning ? m.lobby_battle_set() : m.lobby_battle_length(),
-          () => editor.chooseBattle(),
-        )}
+        {@render card('battle', battle.name, battle.length, () => editor.chooseBattle())}
         {#if outline.story}
           {const { scenes } = $derived(outline.story)}
           {@render card('story', m.lobby_story(), m.lobby_story_length({ count: scenes.length }), () =>
@@ -81,7 +88,7 @@
   <p class="about muted" aria-live="polite">
     {#if !view.you.host && chosen !== null}
       <b>
-        {view.story !== null ? sceneTitle(view.story) : chosen === 'battle' ? m.lobby_battle() : campaignName}
+        {view.story !== null ? sceneTitle(view.story) : chosen === 'battle' ? battle.name : campaignName}
       </b><br />
     {/if}
     {#if view.story !== null}
@@ -89,7 +96,7 @@
     {:else if chosen === 'campaign'}
       {campaign.cast.campaignHint()}
     {:else if chosen === 'battle'}
-      {outline.officerCampsAlone ? m.lobby_battle_of({ protocol: cast.title() }) : m.lobby_battle_hint()}
+      {battle.hint}
     {/if}
   </p>
 </div>

@@ -19,11 +19,17 @@ export const matchPart: RoomPart<RoomWithMatch> = {
     if (turn === undefined) return room.match ? { match: undefined } : {};
     return { match: endedIfComplete(matchAfter(room, turn), playersIn(room)) };
   },
-  'match-ended': ({ match }) => ({ match: match && { ...match, isOver: true } }),
+  'match-ended': ({ match }, { by }) => ({ match: match && { ...match, isOver: true, ...(by && { endedBy: by }) } }),
   stood: (room, { member }) => (room.match ? { match: withoutPlayer(room, room.match, member) } : {}),
-  left: (room, { member }) =>
-    room.match ? { match: withoutPlayer(room, withLeaver(room.match, member), member) } : {},
+  left(room, { member, forfeits }) {
+    const match = forfeits ? { entrants: [...room.members.keys()], ...runningMatch(room.match) } : room.match;
+    return match ? { match: withoutPlayer(room, withLeaver(match, member), member) } : {};
+  },
 };
+
+/** Those who have left, but whose names the room keeps until its next game, because a match's result shows them. */
+export const leaversInResult = ({ phase, match }: RoomWithMatch): readonly Member[] =>
+  phase === 'over' ? (match?.leftAfterEnd ?? []) : [];
 
 /** A commander who stands down during the game has still had their turn. */
 function matchAfter(room: RoomWithMatch, turn: TurnResult): Match {

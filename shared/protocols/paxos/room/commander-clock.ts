@@ -62,7 +62,8 @@ export class CommanderClock {
   readonly #duties = new Map<Seat, { readonly name: string; readonly lateAt: number }>();
   readonly #delays: Delay[] = [];
   #ruleBreaker: Seat | null = null;
-  #won: { readonly at: number; readonly spent: number } | null = null;
+  /** When the armies won or a rule was broken, and how many moves the commander had spent by then. */
+  #stop: { readonly at: number; readonly spent: number } | null = null;
 
   constructor(state: GameState) {
     this.#state = state;
@@ -71,11 +72,12 @@ export class CommanderClock {
 
   /** Call it with every event, after the engine. */
   follow(event: GameEvent): void {
-    if (this.#won !== null || this.#ruleBreaker !== null) return;
+    if (this.#stop !== null) return;
     this.#judge(event);
     this.#track(event);
-    if (haveArmiesWon(this.#state.referee)) this.#won = { at: event.at, spent: this.#state.catches };
-    this.#noteDuties(event.at, this.#won !== null || event.type === 'ended');
+    if (this.#ruleBreaker !== null || haveArmiesWon(this.#state.referee))
+      this.#stop = { at: event.at, spent: this.#state.catches };
+    this.#noteDuties(event.at, this.#stop !== null || event.type === 'ended');
   }
 
   /** The result of the finished game. */
@@ -83,20 +85,20 @@ export class CommanderClock {
     const { header, referee, catches, at } = this.#state;
     const { moves = 0, ends = 0 } = header.redLimits ?? {};
     const lost = lengthOf(this.#delays);
-    const isOutOfTime = this.#won === null && at >= ends;
+    const isOutOfTime = this.#stop === null && at >= ends;
     const staller = isOutOfTime && lost >= STALL_MS ? this.#slowest() : undefined;
     // A commander who lasts until the deadline might have lasted longer, so small delays take nothing off.
     const wasted = isOutOfTime && staller === undefined ? 0 : Math.round(lost / 1000);
     const turn = {
-      seconds: Math.floor((this.#won?.at ?? Math.min(at, ends)) / 1000) - wasted,
+      seconds: Math.floor((this.#stop?.at ?? Math.min(at, ends)) / 1000) - wasted,
       wasted,
-      movesLeft: moves - (this.#won?.spent ?? catches),
+      movesLeft: moves - (this.#stop?.spent ?? catches),
       ends,
       chosen: referee.chosen[0]?.value ?? null,
     };
     if (this.#ruleBreaker !== null) return { ...turn, foul: { by: this.#ruleBreaker, kind: 'rule' } };
     if (staller !== undefined) return { ...turn, foul: { by: staller, kind: 'stall' } };
-    return this.#won === null && !isOutOfTime ? { ...turn, stopped: true } : turn;
+    return this.#stop === null && !isOutOfTime ? { ...turn, stopped: true } : turn;
   }
 
   #slowest(): Seat | undefined {

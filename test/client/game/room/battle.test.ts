@@ -123,9 +123,25 @@ test.each([
   expect(model.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'end-match' });
 });
 
-test('a winner who has left is still the headline of a finished match', () => {
-  const { words } = ladderHeadline(afterBattle('Ada').view, { ...MID_MATCH, isOver: true });
-  expect(words).toBe('Someone who left is the best commander');
+test.each([
+  ['Eve is the best commander', [{ member: 'Eve', name: 'Eve' }]],
+  ['Someone who left is the best commander', undefined],
+])('a finished match whose winner has left says “%s” if the room has the names %j', (words, left) => {
+  const ladder = [...MID_MATCH.ladder, { member: 'Ada', place: 2, seconds: 40 }];
+  const match = { ...MID_MATCH, ladder, isOver: true, left };
+  expect(ladderHeadline({ ...afterBattle('Ada').view, versus: { match } }, match).words).toBe(words);
+});
+
+test('a match that ends with only one time has no winner', () => {
+  const headline = ladderHeadline(afterBattle('Eve').view, { ...MID_MATCH, isOver: true });
+  expect(headline).toEqual({ words: 'The match ended without a winner', won: null });
+});
+
+test('the score of all games includes the battles that were played alone', () => {
+  const { model, view, played } = afterBattle('Ada');
+  const versus = { score: { blue: 1, red: 0 }, alone: { blue: 2, red: 1 }, winner: 'blue', next: null };
+  render(AfterBattle, { model, played, view: { ...view, versus } });
+  expect(document.body.textContent).toContain('All games: blue 3, red 1');
 });
 
 test('after a game against a human red army, a guest sees the running score and who plays the red army next', () => {

@@ -208,6 +208,27 @@ describe('the lobby', () => {
     },
   );
 
+  test('says that the red army’s seat starts a match, and offers one once a friend sits there', async () => {
+    const view = { ...hosting(friendsSettings(paxos.outline)), versus: { score: { blue: 0, red: 0 }, next: 'Bo' } };
+    const room = await enter(view);
+    await screen.findByRole('button', { name: 'Sit here: the red army', description: /^Starts a match/ });
+    await room.show({ ...view, red: { member: 'Cy', name: 'Cy', here: true } });
+    expect((await screen.findByRole('radio', { name: /A match/ })).checked).toBe(true);
+    await press('Start the match');
+    expect(await room.sent()).toEqual([{ type: 'start' }]);
+  });
+
+  test.each([
+    ['nobody defends', { member: null }],
+    ['a program defends', { program: true }],
+  ])('offers a battle and no match if %s against the red army', async (_, change) => {
+    const view = hosting(friendsSettings(paxos.outline));
+    const seats = view.seats.map((seat) => ({ ...seat, ...change }));
+    await enter({ ...view, seats, versus: { next: null }, red: { member: 'Cy', name: 'Cy', here: true } });
+    await screen.findByRole('button', { name: 'Start the battle' });
+    expect(document.body.textContent).not.toMatch(/\bmatch\b/);
+  });
+
   test('of a campaign lists its nights, offers the red army’s seat, and starts with one press', async () => {
     const room = await enter(hosting());
     expect((await screen.findByRole('list', { name: 'Nights' })).children).toHaveLength(5);

@@ -31,6 +31,20 @@ test('a foul costs no place if the defender would have finished lower anyway', (
   ]);
 });
 
+test('a spoilt turn stands once the host ends the match, but not in a log that doesn’t name the host', () => {
+  const match = {
+    ...matchOf(turn('m1', 90), turn('m2', 50), turn('m3', 20, { foul: { by: 'm1', kind: 'rule' } })),
+    isOver: true,
+  };
+  expect(placesIn({ ...match, endedBy: 'm1' })).toEqual(['1 m2', '2 m3', '3 m1']);
+  expect(placesIn(match)).toEqual(['1 m1', '2 m2']);
+});
+
+test('a host who stops their own turn and ends the match has spoilt nobody’s', () => {
+  const match = { ...matchOf(turn('m2', 20), turn('m1', 50, { stopped: true })), isOver: true, endedBy: 'm1' };
+  expect(ladderOf(match, () => true).map(({ below }) => below)).toEqual([undefined, undefined]);
+});
+
 test('stopping or spoiling a turn again and again doesn’t make the match grow', () => {
   const spoilt = turn('m1', 5, { foul: { by: 'm2', kind: 'rule' } });
   const again = Array.from({ length: 50 }, () => [turn('m1', 5, { stopped: true }), spoilt]).flat();
