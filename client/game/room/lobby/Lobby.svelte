@@ -20,7 +20,7 @@
   import WatcherList from './WatcherList.svelte';
   import WaitingFor from './WaitingFor.svelte';
   import PlaceBadge from './PlaceBadge.svelte';
-  import { redSeatWords } from './red-seat.ts';
+  import { redSeatWords } from '../../model/red-seat.ts';
   import TryOut from './TryOut.svelte';
 
   interface Props extends RoomProps {

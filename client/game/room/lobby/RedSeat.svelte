@@ -4,7 +4,7 @@
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
   import RemoveButton from '../RemoveButton.svelte';
-  import { redSeatWords } from './red-seat.ts';
+  import { redSeatWords } from '../../model/red-seat.ts';
   import { sentenceGap } from '#client/ui/words/text.ts';
 
   let { model, view }: RoomProps = $props();

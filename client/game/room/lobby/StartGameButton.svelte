@@ -8,7 +8,7 @@
   import { offeredProtocols } from '#client/protocol.ts';
   import PinnedBar from '../PinnedBar.svelte';
   import { startGame } from '../start-game.ts';
-  import { isMatchNext } from './red-seat.ts';
+  import { isMatchNext } from '../../model/red-seat.ts';
 
   /** The button with which the host starts whatever the room is set to play. Bots take the empty seats. */
   interface Props extends RoomProps {

@@ -7,7 +7,7 @@
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { playableProtocols } from '#client/protocol.ts';
   import { scenePremise, sceneTitle } from '#client/ui/words/story.ts';
-  import { isMatchNext } from '../lobby/red-seat.ts';
+  import { isMatchNext } from '../../model/red-seat.ts';
   import GamePicture, { type GameKind } from './GamePicture.svelte';
   import { roomSettingsEditor } from './settings-editor.svelte.ts';
 

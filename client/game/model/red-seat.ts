@@ -2,7 +2,7 @@
 import { isContested } from '#shared/engine/game/mode.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
 import { m } from '#messages';
-import { isSoloCode } from '#client/platform/net/solo-room-code.ts';
+import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 
 /** Whether a commander would have a few moves and a deadline. Against a program, they have neither. */
 const isLimited = (view: RoomView): boolean =>
