@@ -74,10 +74,17 @@ const ONLY_PLAYED: KnownDifference = {
   reason: 'A class that only plays keeps the result of its battles in the wrap-up.',
 };
 
-const DELAY_OUTLASTS_TAKEOVER: KnownDifference = {
+const PAUSED_TURN: KnownDifference = {
   checks: ['stored'],
-  at: /^Anke wait: views\.\w+\.\w+\.versus\.match\.(ladder\.0\.seconds|last\.(seconds|wasted))$/,
-  reason: "This turn ends after the restart, so today's rule times it: a bot's takeover doesn't end a person's delay.",
+  at: /^Anke (wait: (frames\.|views\.\w+\.\w+\.(seats\.\d\.bot|game\.running|nextGame|phase|record|sinceDawn|versus\.))|record: answer\.text)/,
+  reason:
+    "This turn goes on after the restart, so bots take over after today's shorter wait, and today's rule times it.",
+};
+
+const STOPPED_TURN_STANDS: KnownDifference = {
+  checks: ['wire'],
+  at: /^Anke arrange end-match: views\.\w+\.\w+\.versus\.match\.ladder\.length$/,
+  reason: 'A turn stands if the host ends the match before it is played again.',
 };
 
 const NIGHTS_TICK: KnownDifference = {
@@ -131,12 +138,20 @@ const SECOND_DEVICES: readonly KnownDifference[] = [
 
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '0.11.0': [OTHERS_EXTENSION, NIGHTS_TICK, JOINED_LATE, CUMULATIVE_STANDINGS, ...SECOND_DEVICES],
+  '0.11.0': [
+    OTHERS_EXTENSION,
+    NIGHTS_TICK,
+    JOINED_LATE,
+    CUMULATIVE_STANDINGS,
+    PAUSED_TURN,
+    STOPPED_TURN_STANDS,
+    ...SECOND_DEVICES,
+  ],
   '0.10.0': [
     CUMULATIVE_STANDINGS,
     OTHERS_EXTENSION,
     KEPT_FOR_GOOD,
-    DELAY_OUTLASTS_TAKEOVER,
+    PAUSED_TURN,
     ONE_RULE,
     ONLY_PLAYED,
     TRUE_BREAKDOWN,

@@ -1,6 +1,8 @@
 /** Replays a release's transcript against today's server and lists everything that no longer matches. */
 import { onTestFinished, vi } from 'vitest';
 import { configFrom } from '#server/config.ts';
+import { RED_MOVE_MS } from '#shared/engine/game/commands.ts';
+import * as versus from '#shared/engine/room/versus.ts';
 import { judgeGame } from '#shared/host/base/judge-game.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
@@ -118,8 +120,26 @@ function keepRecordedPace(): void {
   onTestFinished(() => mayStarve.mockRestore());
 }
 
+/** For the same reason, a match keeps the pace that it had up to 0.11.0. Every recorded match has six defenders. */
+function keepRecordedMatches(): void {
+  const { versusRules } = versus;
+  const redLimits = { moves: 10, ends: 155_000 };
+  const rules = vi.spyOn(versus, 'versusRules').mockImplementation((room, people) => {
+    const todays = versusRules(room, people);
+    const valley = { ...room.settings.valley, walk: [4000, 6000] } as const;
+    return { ...todays, valley, night: redLimits.ends, redLimits, pace: [800, 1600] };
+  });
+  const todaysMoves = { ...RED_MOVE_MS };
+  Object.assign(RED_MOVE_MS, { hold: 20_000, raid: 10_000 });
+  onTestFinished(() => {
+    rules.mockRestore();
+    Object.assign(RED_MOVE_MS, todaysMoves);
+  });
+}
+
 export async function replay(release: Release, transcript: readonly Step[], visit: Visit): Promise<Replayed> {
   if (isBefore(release, '0.11.0')) keepRecordedPace();
+  if (isBefore(release, '0.12.0')) keepRecordedMatches();
   const driver = await drive(visit, recordedProtocols(release));
   const ids = new IdMap();
   const views: Step['views'] = {};
