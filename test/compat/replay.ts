@@ -8,7 +8,7 @@ import type { Store } from '#shared/host/base/store.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { startServer } from '../support/live-server.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
-import { Driver, SEED } from './driver.ts';
+import { Driver, FIRST_VISIT, SEED } from './driver.ts';
 import { CAMPUS_VARIABLES } from './provider.ts';
 import { isBefore, kindOf, parseLines, REMOVED, type Release, type Step } from './transcript.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
@@ -120,7 +120,7 @@ function keepRecordedPace(): void {
   onTestFinished(() => mayStarve.mockRestore());
 }
 
-/** For the same reason, a match keeps the pace that it had up to 0.11.0. Every recorded match has six defenders. */
+/** For the same reason, a new match keeps the pace that it had up to 0.11.0. Every recorded match has six defenders. */
 function keepRecordedMatches(): void {
   const { versusRules } = versus;
   const redLimits = { moves: 10, ends: 155_000 };
@@ -130,16 +130,19 @@ function keepRecordedMatches(): void {
     return { ...todays, valley, night: redLimits.ends, redLimits, pace: [800, 1600] };
   });
   const todaysMoves = { ...RED_MOVE_MS };
+  const { idle } = versus.MATCH_TAKEOVER_MS;
+  versus.MATCH_TAKEOVER_MS.idle = 20_000;
   Object.assign(RED_MOVE_MS, { hold: 20_000, raid: 10_000 });
   onTestFinished(() => {
     rules.mockRestore();
     Object.assign(RED_MOVE_MS, todaysMoves);
+    versus.MATCH_TAKEOVER_MS.idle = idle;
   });
 }
 
 export async function replay(release: Release, transcript: readonly Step[], visit: Visit): Promise<Replayed> {
   if (isBefore(release, '0.11.0')) keepRecordedPace();
-  if (isBefore(release, '0.12.0')) keepRecordedMatches();
+  if (isBefore(release, '0.12.0') && visit.start === FIRST_VISIT) keepRecordedMatches();
   const driver = await drive(visit, recordedProtocols(release));
   const ids = new IdMap();
   const views: Step['views'] = {};

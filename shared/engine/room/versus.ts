@@ -33,6 +33,9 @@ const TURN_LIMITS: readonly RedLimits[] = [
 /** How long bots think in a turn. Without a person among the generals, they take as long as practised people would. */
 const TURN_PACE = { withGeneral: [500, 1000], alone: [1000, 3000] } as const;
 
+/** In a turn, a bot takes over from an idle or absent defender after this long. */
+export const MATCH_TAKEOVER_MS = { idle: 15_000, absent: 8000 };
+
 /** A match keeps its first deadline while people come and go, so that the commanders' times can be compared. */
 function turnLimits(room: RoomState, people: readonly Seat[]): RedLimits {
   const { moves = 0, ends = 0 } = TURN_LIMITS.slice(0, Math.max(1, people.length)).at(-1) ?? {};

@@ -6,6 +6,7 @@ import { BOT_TAKEOVER_MS } from '../../engine/room/battle.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { seatOf } from '../../engine/room/parts/members.ts';
 import type { RoomState } from '../../engine/room/state.ts';
+import { MATCH_TAKEOVER_MS } from '../../engine/room/versus.ts';
 import type { RunningGame } from './game.ts';
 import type { RoomPresence } from './room-presence.ts';
 import type { UncommittedRoom } from './uncommitted-room.ts';
@@ -25,7 +26,7 @@ function coverAfter(game: RunningGame, { series }: RoomState): { readonly idle: 
       // Among friends, these wait for anyone who is connected.
       return series === undefined ? { idle: Infinity, absent: 30_000 } : BOT_TAKEOVER_MS;
     case 'match':
-      return { idle: 15_000, absent: 8000 };
+      return MATCH_TAKEOVER_MS;
   }
 }
 
