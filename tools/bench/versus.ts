@@ -4,12 +4,13 @@
  * Simulated friends take turns to command the red army, and the others play correctly. Each size of group plays this many games
  * against each tactic, and then matches between a good commander and random ones. Prints a table of the red army's wins, then one line of JSON.
  *
- * A commander needs 1.5 s to react. Officers resend a request after 20 s of silence, and an announcement after 12 s. Four tactics
- * strike at the reply that would complete a majority, and the fifth moves at random. `repeated` counts turns that are played again,
- * although nobody cheats.
+ * A commander needs 1.5 s to react. A defender needs 3 to 8 s for a move, and 25 s for one in twenty. Officers resend a
+ * request once the desk lets them, and an announcement after 12 s. Four tactics strike at the reply that would complete a
+ * majority, and the fifth moves at random. `repeated` counts turns that are played again, although nobody cheats. `spentSeconds` is the
+ * median time for which a turn goes on once its commander has no move left.
  */
 import { isAcceptor } from '#shared/engine/game/seats.ts';
-import { isParted, majoritiesIn, secondsOf } from './support/battle-figures.ts';
+import { isParted, majoritiesIn, secondsOf, secondsWithoutMoves } from './support/battle-figures.ts';
 import { BattleTable } from './support/battle-table.ts';
 import { Commander, TACTICS, type Tactic } from './support/commander.ts';
 import { report, type Targets } from './support/targets.ts';
@@ -27,6 +28,14 @@ const TARGETS: Targets = {
     about: 'Officers’ majorities that include a person’s reply, in the group where that is rarest.',
   },
   beatsRandom: { least: 0.8, about: 'Matches in which a good commander finishes above a given random one.' },
+  turnSeconds: {
+    most: 78,
+    about: 'The median turn. Everyone waits through one for each friend, so it should be short.',
+  },
+  defenderIdle: {
+    most: 0.6,
+    about: 'The share of a turn in which a defender has no move to make. Letters have to walk, so it can’t be small.',
+  },
 };
 
 const [GAMES = 48, slowness = 1] = process.argv.slice(2).map(Number);
@@ -59,6 +68,7 @@ async function gamesOf(size: number, tactic: Tactic) {
     const battle = await playTurn();
     const { versus, match, chairs } = table.room.state;
     const hasGeneral = [...chairs].some(([seat, { member }]) => isAcceptor(seat) && member !== null);
+    const defenders = table.friends.filter(({ play }) => play !== null);
     games.push({
       size,
       tactic,
@@ -67,6 +77,8 @@ async function gamesOf(size: number, tactic: Tactic) {
       isRepeated: match?.turns.at(-1)?.counts === false,
       majorities: hasGeneral ? majoritiesIn(battle) : [],
       seconds: secondsOf(battle),
+      idle: defenders.map(({ busy }) => 1 - busy / 1000 / secondsOf(battle)),
+      spent: secondsWithoutMoves(battle),
     });
   }
   await table.world.host.stop();
@@ -90,8 +102,9 @@ async function matchesOf(size: number, tactic: Tactic): Promise<boolean[]> {
 const games: Awaited<ReturnType<typeof gamesOf>> = [];
 for (const size of GROUPS) for (const tactic of TACTICS) games.push(...(await gamesOf(size, tactic)));
 
-const share = (values: readonly boolean[]): number =>
-  Math.round((100 * values.filter(Boolean).length) / values.length) / 100;
+const mean = (values: readonly number[]): number =>
+  Math.round((100 * values.reduce((sum, value) => sum + value, 0)) / values.length) / 100;
+const share = (values: readonly boolean[]): number => mean(values.map(Number));
 const median = (values: readonly number[]): number =>
   Math.round(values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN);
 
@@ -103,7 +116,9 @@ function figuresOf(some: typeof games): Record<string, number> {
     parted: share(some.map((one) => one.isParted)),
     repeated: share(some.map((one) => one.isRepeated)),
     personInMajority: share(some.flatMap((one) => one.majorities)),
-    medianS: median(some.map(({ seconds }) => seconds)),
+    turnSeconds: median(some.map(({ seconds }) => seconds)),
+    defenderIdle: mean(some.flatMap(({ idle }) => idle)),
+    spentSeconds: median(some.flatMap(({ spent }) => spent ?? [])),
   };
 }
 

@@ -6,6 +6,7 @@ import { Commander } from '../../../tools/bench/support/commander.ts';
 import { Friend } from '../../../tools/bench/support/friend.ts';
 import { isAcceptor, isProposer } from '#shared/engine/game/seats.ts';
 import { friendsSettings } from '#shared/engine/room/battle.ts';
+import { roomStream } from '#shared/host/base/stream-names.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
 import { generalBot, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
 
@@ -90,7 +91,7 @@ describe('a match', () => {
     for (let turn = 0; turn < 3; turn += 1) await room.play();
     const [first, second] = room.versus().match.ladder;
     expect(first.member).toBe('m3');
-    expect(first.seconds).toBeGreaterThan(second.seconds + 30);
+    expect(first.seconds).toBeGreaterThan(second.seconds + 20);
     await room.begin();
     expect(room.versus().match).toMatchObject({ ladder: [], isOver: false });
   });
@@ -120,7 +121,7 @@ describe('a match', () => {
     await room.play();
     const early = await room.join();
     expect(room.versus().match.waiting).toEqual([early.member, 'm1']);
-    expect((await room.play()).battle.header.redLimits).toEqual({ moves: 7, ends: 157_000 });
+    expect((await room.play()).battle.header.redLimits).toEqual({ moves: 5, ends: 85_000 });
     await room.play();
     await room.join();
     expect(room.versus().match).toMatchObject({ isOver: true, waiting: [] });
@@ -145,10 +146,14 @@ describe('a match', () => {
     expect([room.ladder(), room.versus().match.waiting]).toEqual([[], ['m4', 'm1']]);
   });
 
-  it('keeps its result when the winner and the best guesser leave afterwards, also through a restart', async () => {
+  it('keeps its result, with the names, when the players leave afterwards, also through a restart', async () => {
     const room = await open(3, { m3: 'captures' });
     for (let turn = 0; turn < 3; turn += 1) await room.play();
-    const result = room.versus().match;
+    const left = [
+      { member: 'm2', name: 'Friend 2' },
+      { member: 'm3', name: 'Friend 3' },
+    ];
+    const result = { ...room.versus().match, left };
     expect([result.ladder[0].member, result.guessers]).toEqual(['m3', expect.any(Object)]);
     for (const guest of room.friends.slice(1)) await room.settled(() => guest.arrange({ type: 'leave' }));
     expect(room.versus().match).toEqual(result);
@@ -156,6 +161,55 @@ describe('a match', () => {
     const restarted = await room.table.world.host.rooms.find(room.table.room.code);
     await room.settled(() => room.host.enter(restarted));
     expect(room.versus().match).toEqual(result);
+  });
+
+  it('deletes the name of a commander who left after its end once the next game begins', async () => {
+    const room = await open(3);
+    const storedNames = async () => [...(await room.table.world.store.names(roomStream(room.table.room.code))).keys()];
+    for (let turn = 0; turn < 3; turn += 1) await room.play();
+    await room.settled(() => room.friends[1].arrange({ type: 'leave' }));
+    expect(await storedNames()).toEqual(['m1', 'm2', 'm3']);
+    await room.begin();
+    expect(await storedNames()).toEqual(['m1', 'm3']);
+    expect(JSON.stringify(room.host.view)).not.toContain('Friend 2');
+  });
+
+  it.each(['during', 'after'])(
+    'gives no second turn to a commander who leaves %s theirs and joins again',
+    async (when) => {
+      const room = await open(3);
+      await room.begin();
+      if (when === 'after') await room.finish();
+      await room.settled(() => room.friends[1].arrange({ type: 'leave' }));
+      await room.finish();
+      const { member } = await room.join();
+      expect(room.versus().match.waiting).toEqual(['m3', 'm1']);
+      await room.settled(() => room.host.arrange({ type: 'start', red: member }));
+      expect(await room.finish()).toMatchObject({ commander: member, counts: false });
+      await room.play();
+      await room.play();
+      expect([room.versus().match.isOver, room.ladder().toSorted()]).toEqual([true, ['m1', 'm3']]);
+      await room.begin();
+      expect(room.versus().match.waiting).toContain(member);
+    },
+  );
+
+  it.each([
+    ['spoils', { type: 'order', value: '06:00' }],
+    ['stops', { type: 'end' }],
+  ])('isn’t won by a host who %s a rival’s turn and then ends it', async (_, command) => {
+    const room = await open(2);
+    await room.settled(() => room.host.arrange({ type: 'command' }));
+    await room.play();
+    await room.begin();
+    await room.table.wait(5);
+    room.host.act(command);
+    expect(await room.finish()).toMatchObject({ commander: 'm2', counts: false });
+    await room.settled(() => room.host.arrange({ type: 'end-match' }));
+    expect(room.versus().match.ladder).toMatchObject([
+      { member: 'm2', place: 1, seconds: 5 },
+      { member: 'm1', place: 2, below: 'm2' },
+    ]);
   });
 
   it('doesn’t bring back a commander who left before its end', async () => {
@@ -198,7 +252,7 @@ describe('a match', () => {
     room.table.room = await room.table.world.host.rooms.find(room.table.room.code);
     for (const friend of room.friends) friend.enter(room.table.room);
     const second = await room.finish();
-    expect(second.wasted).toBeGreaterThan(10);
+    expect(second.wasted).toBeGreaterThan(5);
     expect(room.versus().match.ladder.map((rung) => rung.seconds)).toEqual(
       expect.arrayContaining([seconds, second.seconds]),
     );
@@ -234,9 +288,56 @@ it('an officer who has just resent a request keeps their seat while the desk mak
     await room.settled(() => officer.act({ type: 'prepare', to: GENERALS, n: 1 }));
     for (const { letter, copy } of [...room.table.room.game.state.messengers.values()])
       room.friends[1].act({ type: 'capture', letter, copy });
-    await room.table.wait(23);
+    await room.table.wait(12);
   }
   expect([room.table.room.state.phase, room.table.room.state.chairs.get('P1').bot]).toEqual(['playing', false]);
+});
+
+describe('the defenders’ pages', () => {
+  /**
+   * What each defender's page holds at every second of a turn. The commander captures two of the first three letters, so that the
+   * armies have to wait and resend, and then makes these moves on a copy of the third, which never arrives.
+   */
+  async function pagesWith(size, isOfficerIdle, unseenMoves) {
+    const room = await open(size);
+    const red = await room.begin();
+    const commander = room.friends.find(({ member }) => member === red);
+    const defenders = room.friends.filter((friend) => friend !== commander);
+    const walking = () => [...room.table.room.game.state.messengers.values()];
+    await room.table.wait(30, () => walking().length > 0);
+    const [first, second, third] = walking();
+    await room.settled(() => {
+      for (const { letter } of [first, second]) commander.act({ type: 'capture', letter, copy: 1 });
+      for (const [type, copy] of unseenMoves) commander.act({ type, letter: third.letter, copy });
+    });
+    for (const officer of room.withRole(isProposer)) officer.idle = isOfficerIdle;
+    const pages = [];
+    while (room.table.room.state.phase === 'playing') {
+      pages.push(defenders.map(({ view, play }) => structuredClone({ view, play })));
+      await room.table.wait(1);
+    }
+    return { pages, movesLeft: room.table.room.state.match.turns[0].movesLeft };
+  }
+
+  it.each([
+    [2, 'plays'],
+    [3, 'plays'],
+    [3, 'is idle'],
+    [5, 'plays'],
+  ])(
+    'are the same whether or not the commander has moves left, among %i people whose officer %s',
+    async (size, officer) => {
+      const saving = await pagesWith(size, officer === 'is idle', []);
+      const spent = await pagesWith(size, officer === 'is idle', [
+        ['copy', 1],
+        ['hold', 2],
+        ['capture', 2],
+      ]);
+      expect([saving.movesLeft, spent.movesLeft]).toEqual([3, 0]);
+      expect(saving.pages.length).toBeGreaterThan(30);
+      expect(spent.pages).toEqual(saving.pages);
+    },
+  );
 });
 
 describe('the only person among the generals', () => {
@@ -257,13 +358,13 @@ describe('the only person among the generals', () => {
     lapse(room.withRole(isAcceptor)[0]);
     const { counts, seconds } = await room.finish();
     expect([counts, room.versus().winner]).toEqual([true, 'blue']);
-    expect(seconds).toBeLessThan(75);
+    expect(seconds).toBeLessThan(55);
   });
 });
 
 describe('a defender', () => {
-  /** A commander who does nothing lasts about 50 s against quick defenders, and a good one about 120 s. */
-  const FAIR_SECONDS = 75;
+  /** A commander who does nothing lasts about 35 s against quick defenders, and a good one about 70 s. */
+  const FAIR_SECONDS = 55;
 
   /** Plays a turn in which `cheat` is called every second for a defender who makes no other move. */
   async function playWith(room, isRole, cheat) {
@@ -281,7 +382,7 @@ describe('a defender', () => {
   const nextNumber = ({ play }) => 1 + 3 * (play.proposer.prepared.size + 1) * 2;
   const answerLate = (general, second) => {
     const move = generalBot(general.play);
-    if (move !== null && second * 1000 - (general.play.received.get(move.re)?.firstAt ?? 0) >= 18_000)
+    if (move !== null && second * 1000 - (general.play.received.get(move.re)?.firstAt ?? 0) >= 14_000)
       general.act(move);
   };
   const keepSilent = (general) => {
@@ -294,7 +395,7 @@ describe('a defender', () => {
     ['keeps the bot away from the officer’s seat', isProposer, (officer) => officer.act({ type: 'write', entry: {} })],
     ['takes the officer’s seat back and waits', isProposer, reclaim],
     ['takes a general’s seat back and waits', isAcceptor, reclaim],
-    ['answers each letter after 18 seconds', isAcceptor, answerLate],
+    ['answers each letter after 14 seconds', isAcceptor, answerLate],
     ['reads letters and never replies', isAcceptor, keepSilent],
     [
       'asks again every ten seconds',
@@ -304,7 +405,7 @@ describe('a defender', () => {
     [
       'asks again instead of proposing',
       isProposer,
-      (officer, second) => second % 19 === 1 && officer.act({ type: 'prepare', to: GENERALS, n: nextNumber(officer) }),
+      (officer, second) => second % 16 === 1 && officer.act({ type: 'prepare', to: GENERALS, n: nextNumber(officer) }),
     ],
   ])('who %s gives a friend no good time', async (_, isRole, cheat) => {
     for (const size of [3, 4]) {

@@ -91,7 +91,7 @@ describe.each([
           const where = `${view.seat} at ${second} s`;
           const desks = [false, true].map((isTimedOut) => deskAt(view, isTimedOut));
           for (const desk of desks) proofs.add(expectAgreement(view, desk, where));
-          const isImpatient = second * 1000 - view.lastSentAt > 15_000;
+          const isImpatient = second * 1000 - view.lastSentAt > (isVersus ? 6000 : 15_000);
           const { taps } = desks[Number(isImpatient)];
           const wanted = taps.filter(([{ type }]) => isImpatient || type === 'accept' || view.sent.length === 0);
           if (wanted.length > 0 && dice.below(3) === 0) for (const move of dice.pick(wanted)) officer.act(move);
