@@ -1,5 +1,6 @@
 <script lang="ts">
   import { BASE_PATH, withBase } from '../platform/browser/base.ts';
+  import { shortcuts } from '../platform/browser/shortcuts.ts';
   import { m } from '#messages';
   import { playableProtocols } from '../protocol.ts';
   import ByFort from '../replay/viewer/ByFort.svelte';
@@ -37,7 +38,7 @@
 <svelte:head>
   <title>{m.embed_title()}</title>
 </svelte:head>
-<svelte:window onhashchange={reopen} onkeydown={(event: KeyboardEvent) => game?.press(event)} />
+<svelte:window onhashchange={reopen} />
 
 {#snippet refusal(text: string)}<p class="waiting-note" role="alert">{text}</p>{/snippet}
 {#snippet exit(search: string)}
@@ -46,7 +47,7 @@
   </a>
 {/snippet}
 
-<main>
+<main class="no-outline" {@attach shortcuts((event) => game?.press(event))}>
   <h1 class="hidden">{m.embed_title()}</h1>
   {#if isBlocked}<p class="small pad-4" role="alert">{m.embed_blocked()}</p>{/if}
   {#if /^\/embed\b/i.test(path)}

@@ -10,6 +10,7 @@
   import { playableProtocols } from '../protocol.ts';
   import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
   import { titleOf, stepViewsOf } from '../class/meetings/steps/table.ts';
+  import { shortcuts } from '../platform/browser/shortcuts.ts';
   import { keepAwake } from '../platform/browser/wake-lock.ts';
   import { ClassModel } from '../class/base/class-model.svelte.ts';
   import { projectedNames, withRosterNames } from '../class/people/roster-names.ts';
@@ -65,6 +66,10 @@
     ArrowUp: 'back',
   } as const;
 
+  function press(event: KeyboardEvent): void {
+    if (model.resume === null) pace.click(event, CLICKER);
+  }
+
   /** What the footer says. There is none while the class code fills the screen. */
   const foot = $derived.by(() => {
     if (pace.isWaiting || model.status.state === 'offline') return m.plan_waiting();
@@ -95,9 +100,8 @@
 <svelte:head>
   <title>{m.page_title({ page: m.dashboard_wall_title({ code: formatCode(credential.code) }) })}</title>
 </svelte:head>
-<svelte:window onkeydowncapture={(event: KeyboardEvent) => model.resume === null && pace.click(event, CLICKER)} />
 
-<main class="no-outline" id="content" tabindex="-1" data-settled={pace.isSettled}>
+<main class="no-outline" id="content" data-settled={pace.isSettled} {@attach shortcuts(press, { capture: true })}>
   {#if model.trouble !== null}
     <RoomNote
       heading={m.dashboard_not_here({ code: formatCode(credential.code) })}

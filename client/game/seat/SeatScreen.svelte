@@ -10,6 +10,7 @@
   import Weather from '../../ui/board/Weather.svelte';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { attachNoticeSlot } from '../../platform/browser/notice-place.svelte.ts';
+  import { shortcuts } from '../../platform/browser/shortcuts.ts';
   import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -139,12 +140,11 @@
     if (!root?.contains(document.activeElement)) heading?.focus({ preventScroll: true });
   }
 
-  /** Presses the control that shows this key, unless the focus is in a field, a dialog or the page's header. */
+  /** Presses the control that shows this key, unless the focus is in a field or a dialog. */
   function press(event: KeyboardEvent): void {
     const key = pressedKey(event).toUpperCase();
-    const isElsewhere =
-      document.activeElement?.closest('input, textarea, select, header') ?? document.querySelector('dialog[open]');
-    if (isInset || isElsewhere !== null || !/^\w$/.test(key)) return;
+    const isElsewhere = document.activeElement?.closest('input, textarea, select, dialog');
+    if (isElsewhere || !/^\w$/.test(key)) return;
     if (event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;
     const control = root?.querySelector<HTMLElement>(`[aria-keyshortcuts="${key}"]`);
     if (!control) return;
@@ -154,16 +154,16 @@
   }
 </script>
 
-<svelte:window onkeydown={press} />
-
 {#snippet queue(from: Seat)}<Gate letters={waiting?.(from) ?? []} />{/snippet}
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (it only watches its controls' clicks) -->
 <div
-  class={['seat', { inset: isInset, past: past !== null, laptop: grand }]}
+  class={['seat no-outline', { inset: isInset, past: past !== null, laptop: grand }]}
   onpointerdowncapture={touch}
   onclickcapture={() => (wasTouched = true)}
+  onfocus={() => heading?.focus({ preventScroll: true })}
   bind:this={root}
+  {@attach !isInset && shortcuts(press)}
 >
   <div class="top">{@render top()}</div>
   <div class="field">
@@ -414,7 +414,7 @@
     .laptop :global([aria-keyshortcuts]) {
       position: relative;
     }
-    .laptop :global([aria-keyshortcuts]::after) {
+    .laptop:focus-within :global([aria-keyshortcuts]::after) {
       position: absolute;
       top: 3px;
       right: 3px;

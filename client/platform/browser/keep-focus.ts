@@ -22,7 +22,7 @@ export function rememberFocus(element: Element | null): () => void {
       if (parent.textContent.trim() === '') continue;
       if ([...neighbours, parent.querySelector('h1, h2, h3'), parent].some(focus)) return;
     }
-    focus(document.getElementById('content'));
+    focusContent();
   }
   return () => void setTimeout(restore);
 }
@@ -44,8 +44,11 @@ export function takeIdleFocus(element: HTMLElement): void {
   if (!(document.activeElement instanceof HTMLElement) || document.activeElement.tabIndex < 0) element.focus();
 }
 
+/** Focuses the page's content. If a part of it has shortcuts, such as a seat or a replay, that part takes the focus. */
 export function focusContent(): void {
-  document.getElementById('content')?.focus({ preventScroll: true });
+  const content = document.getElementById('content');
+  const parts = [...(content?.querySelectorAll<HTMLElement>('[data-shortcuts]') ?? [])];
+  (parts.find((part) => part.closest('[hidden]') === null) ?? content)?.focus({ preventScroll: true });
 }
 
 /** An attachment for a new screen's heading, so that both sighted users and screen readers start there. */

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { DebriefCursor, PictureMode } from '#shared/wire/debrief.ts';
+  import { focusContent } from '../../platform/browser/keep-focus.ts';
   import { m } from '#messages';
   import { lineIndexAt } from '../viewer/moves.ts';
   import ReplayScreen, { firstPicture } from '../viewer/ReplayScreen.svelte';
@@ -71,6 +72,7 @@
     if (!wanders) return;
     wanders = false;
     onsay(m.debrief_came_back);
+    focusContent();
   }
 
   function choose(chosen: Viewpoint): void {

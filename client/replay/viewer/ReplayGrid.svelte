@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { measureTop } from '../../platform/browser/page-top.ts';
   import { pseudocode } from '../../platform/browser/pseudocode.svelte.ts';
+  import { shortcuts } from '../../platform/browser/shortcuts.ts';
   import { m } from '#messages';
   import type { ReplayLayout } from './layout.svelte.ts';
   import type { ReplayReading } from './reading.svelte.ts';
@@ -11,6 +12,7 @@
   interface Props {
     reading: ReplayReading;
     layout: ReplayLayout;
+    onkey: (event: KeyboardEvent) => void;
     /** The grid's areas. The `helm` has the controls and the tabs, and the `children` follow it. */
     result: Snippet;
     picture: Snippet;
@@ -19,7 +21,7 @@
     helm: Snippet;
     children: Snippet;
   }
-  let { reading, layout, result, picture, comment, side, helm, children }: Props = $props();
+  let { reading, layout, onkey, result, picture, comment, side, helm, children }: Props = $props();
 
   const { game, analysis, isAsking, facts } = $derived(reading);
   const { view, hasPanel, keepsPicture } = $derived(layout);
@@ -29,7 +31,7 @@
 
 <div
   class={[
-    'desk',
+    'desk no-outline',
     {
       sideline: game.side !== null && !analysis.isEmptyBoard,
       split: hasPanel && keepsPicture,
@@ -42,6 +44,7 @@
   role="group"
   aria-label={m.replay_stage()}
   {@attach measureTop}
+  {@attach shortcuts(onkey)}
 >
   <div class="result row-2">{@render result()}</div>
   {#if !hasPanel || keepsPicture}

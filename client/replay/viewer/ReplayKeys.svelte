@@ -16,7 +16,7 @@
   }
   let { reading, layout, onrejoin, isListed = $bindable() }: Props = $props();
 
-  function press(event: KeyboardEvent): void {
+  export function press(event: KeyboardEvent): void {
     const shortcut = shortcutOf(event, true);
     if (shortcut === null) return;
     event.preventDefault();
@@ -27,8 +27,6 @@
     else if (!reading.isLed) reading.analysis.undo();
   }
 </script>
-
-<svelte:window onkeydown={press} />
 
 {#if isListed}
   <Dialog title={m.replay_keys()} onclose={() => (isListed = false)}>

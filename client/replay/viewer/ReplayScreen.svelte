@@ -106,6 +106,7 @@
 
   let isVerdictOpen = $state(false);
   let areKeysListed = $state(false);
+  let keys = $state<ReplayKeys>();
   let exports = $state(false);
   let commentary = $state<{ run: (act: () => unknown) => Promise<void> }>();
 
@@ -143,7 +144,7 @@
 {#if address?.isReading}
   <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
 {:else}
-  <ReplayGrid {reading} {layout}>
+  <ReplayGrid {reading} {layout} onkey={(event: KeyboardEvent) => keys?.press(event)}>
     {#snippet result()}
       <ResultLine
         {position}
@@ -202,7 +203,7 @@
     {/if}
   </ReplayGrid>
 {/if}
-<ReplayKeys {reading} {layout} onrejoin={presenter?.onrejoin} bind:isListed={areKeysListed} />
+<ReplayKeys bind:this={keys} {reading} {layout} onrejoin={presenter?.onrejoin} bind:isListed={areKeysListed} />
 {#if isVerdictOpen}
   <Dialog title={m.verdict_heading()} onclose={() => (isVerdictOpen = false)}><VerdictPanel {game} /></Dialog>
 {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, tick, type Snippet } from 'svelte';
+  import { focusContent } from '../../platform/browser/keep-focus.ts';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { m } from '#messages';
   import Icon from './Icon.svelte';
@@ -22,8 +23,9 @@
     sheet?.focus({ preventScroll: true });
     return () => {
       void tick().then(() => {
-        const lost = document.activeElement === document.body;
-        if (lost && back instanceof HTMLElement && back.isConnected) back.focus({ preventScroll: true });
+        if (document.activeElement !== document.body) return;
+        if (back instanceof HTMLElement && back.matches('#content *')) back.focus({ preventScroll: true });
+        if (document.activeElement === document.body) focusContent();
       });
     };
   });

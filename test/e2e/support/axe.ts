@@ -7,11 +7,8 @@ import type axeCore from 'axe-core';
 /** The short one of its two builds: each new document reads it. */
 const SOURCE = readFileSync(path.join(import.meta.dirname, '../../../node_modules/axe-core/axe.min.js'), 'utf8');
 
-/** The changes to axe's default rules. The first is WCAG 2.2's. The second is a gap that docs/players/accessibility.md lists. */
-const RULES = [
-  { id: 'target-size', enabled: true },
-  { id: 'label-content-name-mismatch', enabled: false },
-];
+/** Axe runs its default rules, and this one for WCAG 2.2. */
+const RULES = [{ id: 'target-size', enabled: true }];
 
 type Channels = Readonly<Record<'r' | 'g' | 'b' | 'alpha', number>>;
 interface Color extends Channels {

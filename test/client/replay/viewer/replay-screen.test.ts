@@ -49,6 +49,13 @@ describe('by keyboard', () => {
     }
   });
 
+  test('a letter or a digit does nothing once the focus has left the replay, but an arrow key still steps', () => {
+    const { head } = open();
+    document.activeElement.blur();
+    expect([press('l'), press('5'), head.seq]).toEqual([false, false, 0]);
+    expect([press('ArrowRight'), head.seq]).toEqual([true, 3]);
+  });
+
   test('Shift and an arrow key step by one event', () => {
     const { head } = open();
     press('ArrowRight', window, { shiftKey: true });

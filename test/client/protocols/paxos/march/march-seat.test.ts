@@ -279,6 +279,14 @@ test('typing a fort’s initial opens that fort', async () => {
   expect(prompt()).toMatch(/^Crow/);
 });
 
+test('a seat begins with the focus on its prompt, and ignores its keys once the focus has left', async () => {
+  sit(new Night('road'), 'P1');
+  expect(document.activeElement).toBe(document.querySelector('.prompt h2'));
+  document.activeElement.blur();
+  await fireEvent.keyDown(window, { key: 'c' });
+  expect(prompt()).not.toMatch(/^Crow/);
+});
+
 test.each([
   [true, 'Officer 2 outbid you'],
   [false, 'A higher number was promised'],
