@@ -54,6 +54,19 @@
   const preferred = [recall('language') ?? '', ...navigator.languages].map((tag) => tag.toLowerCase().split('-')[0]);
   page.lang = preferred.find((tag) => tag === 'en' || tag === 'zh') === 'zh' ? 'zh-CN' : 'en';
 
+  // Marks the control whose tap the app will carry out, or none. A button shows that it is waiting.
+  const markTapped = (tapped) => {
+    for (const control of document.querySelectorAll('#first :is(a, [data-early])')) {
+      if (control.matches('.tapped') === (control === tapped)) continue;
+      control.classList.toggle('tapped');
+      if (!control.matches('button')) continue;
+      if (control === tapped) control.setAttribute('aria-busy', 'true');
+      else control.removeAttribute('aria-busy');
+      const { dataset, textContent } = control;
+      if (dataset.otherLabel) [control.textContent, dataset.otherLabel] = [dataset.otherLabel, textContent];
+    }
+  };
+
   // A link to a room or a class shows its form at once, unless this browser has been there or the link says who it is for.
   // The template has circled digits in place of the code. See tools/first-screen.ts.
   const showJoinForm = () => {
@@ -69,7 +82,12 @@
     const field = document.querySelector('#first input');
     field.value = history.state?.typed ?? recall('name') ?? '';
     field.addEventListener('compositionstart', () => (field.dataset.composing = ''));
-    field.addEventListener('compositionend', () => delete field.dataset.composing);
+    for (const type of ['compositionend', 'blur']) field.addEventListener(type, () => delete field.dataset.composing);
+    // Going back to the name withdraws a press, or the app would join with half of it.
+    field.addEventListener('focus', () => markTapped(null));
+    // The app takes over when the field loses the focus, so the button gets it only once its press has been marked.
+    const button = field.form.querySelector('button[data-early]');
+    button.addEventListener('mousedown', (event) => event.preventDefault());
   };
   document.addEventListener('readystatechange', showJoinForm, { once: true });
 
@@ -79,8 +97,8 @@
     const tapped = event.target.closest?.('#first :is(a:not([target]), button[data-early], [readonly][data-early])');
     if (!tapped || (tapped.href && (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey))) return;
     event.preventDefault();
-    document.querySelector('#first .tapped')?.classList.remove('tapped');
-    tapped.classList.add('tapped');
+    markTapped(tapped);
+    if (tapped.matches('[data-early=join]')) tapped.focus();
   });
 
   // Many browsers never retry a module that has failed, so only a new document can start the first page. The history

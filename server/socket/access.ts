@@ -135,6 +135,7 @@ const REQUESTS: Table<Requests> = {
   attend: 'anyone',
   signIn: 'anyone',
   offerPin: 'anyone',
+  pinStatus: 'anyone',
   pair: 'anyone',
   namesake: 'anyone',
   dropName: 'anyone',

@@ -149,6 +149,7 @@ const secretWords = v.pipe(v.string(), v.minLength(1), v.maxLength(200));
 const sessions = v.pipe(v.array(sessionIdSchema), v.minLength(1), v.maxLength(SESSIONS_AT_ONCE));
 
 const claim = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+const pin = v.pipe(v.string(), v.regex(/^\d{8}$/));
 
 /** Says who does homework: a name, or in `as` a personal link or a student's token. */
 const WORKER = {
@@ -254,9 +255,10 @@ export function requestSchemas(protocols: BaseProtocols) {
       mustTie: v.exactOptional(v.boolean()),
     }),
     attend: v.strictObject({ code, name: rawName, token, identifier, namesake, returning }),
-    /** These four take a student's own token. */
+    /** These five take a student's own token. */
     offerPin: v.strictObject({ code, token }),
-    pair: v.strictObject({ code, token, pin: v.pipe(v.string(), v.regex(/^\d{8}$/)), name: v.exactOptional(rawName) }),
+    pinStatus: v.strictObject({ code, token, pin }),
+    pair: v.strictObject({ code, token, pin, name: v.exactOptional(rawName) }),
     namesake: v.strictObject({ code, token }),
     dropName: v.strictObject({ code, token }),
     claim: v.strictObject({ code, name: rawName, token, again: v.boolean(), identifier }),

@@ -10,6 +10,7 @@ import type { Gradebook } from '../class/marks/gradebook.ts';
 import type { RecordId, Student } from '../class/base/people.ts';
 import type { WaitingAccountView } from '../class/people/records/accounts.ts';
 import type { RecordView } from '../class/people/records/records.ts';
+import type { PinStatus } from '../class/people/types.ts';
 import type { RuleBreak, StudentActivity } from '../class/marks/games/activity-by-person.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { HomeworkDraft } from '../class/homework/homework.ts';
@@ -143,6 +144,7 @@ interface Data {
   readonly attend: Joined & Provisional;
   /** A code with which another device becomes this student's, and the seconds for which it is valid. */
   readonly offerPin: { readonly pin: string; readonly seconds: number; readonly name?: string };
+  readonly pinStatus: { readonly status: PinStatus };
   readonly pair: Joined;
   /** `flagged`: the device has handed in work, which stays under the name. */
   readonly namesake: { readonly flagged?: true };

@@ -56,6 +56,43 @@ test('an early press is kept when a class’s code is in a room’s address', as
   await expect(page.locator('section').getByText('You’ve joined as Cy')).toBeVisible();
 });
 
+test('an early press shows that it was taken, until the name is edited again', async ({ page, baseURL }) => {
+  const load = await openEarly(page, `/class/${await classCode(baseURL)}`);
+  await page.getByLabel('Your name').fill('Di');
+  await page.getByRole('button', { name: 'Join class' }).click();
+  await expect(page.getByRole('button', { name: 'Joining…' })).toHaveAttribute('aria-busy', 'true');
+  await page.getByLabel('Your name').fill('Dia');
+  await expect(page.getByRole('button', { name: 'Join class' })).not.toHaveAttribute('aria-busy');
+  await load();
+  await expect(page.locator('#app #name')).toBeFocused();
+  await expect(page.locator('#app #name')).toHaveValue('Dia');
+});
+
+for (const [press, hasTouch] of [
+  ['tap', true],
+  ['click', false],
+] as const) {
+  test.describe(`a ${press} on the button while the name’s last word is being composed`, () => {
+    test.use({ hasTouch, viewport: { width: 390, height: 664 } });
+
+    for (const order of ['before', 'after']) {
+      test(`joins the class, ${order} the app has arrived`, async ({ page, baseURL }) => {
+        const load = await openEarly(page, `/class/${await classCode(baseURL)}`);
+        await page.getByRole('textbox').fill('Ada ');
+        const devtools = await page.context().newCDPSession(page);
+        await devtools.send('Input.imeSetComposition', { text: 'Li', selectionStart: 2, selectionEnd: 2 });
+        if (order === 'after') {
+          await load();
+          await expect(page.locator('#app')).toHaveAttribute('hidden');
+        }
+        await page.getByRole('button', { name: 'Join class' })[press]();
+        if (order === 'before') await load();
+        await expect(page.locator('section').getByText('You’ve joined as Ada Li')).toBeVisible();
+      });
+    }
+  });
+}
+
 test.describe('with a Chinese input method', () => {
   test.use({ locale: 'zh-CN' });
 

@@ -18,7 +18,7 @@ const fileOf = (name: string, value: unknown) => {
 };
 const bring = (page: Page, ...files: ReturnType<typeof fileOf>[]) =>
   page
-    .getByLabel(/^(Import lesson files|导入课程文件)$/)
+    .getByLabel(/Drop lesson files here|把课程文件拖到这里/)
     .and(page.locator('input'))
     .setInputFiles(files);
 

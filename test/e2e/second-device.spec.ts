@@ -1,5 +1,6 @@
 /** One name on a phone and on a laptop: the same student's, or a classmate's. */
-import { LiveInstructor } from '../support/live-class.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, confirmOption, goOnWithoutCode, instructorAt } from './support/class.ts';
 import { change, LAPTOP, look, lookAround, LOOKS } from './support/look.ts';
@@ -113,6 +114,9 @@ test('a student continues her homework on a laptop with a code from her phone, w
   await press(laptop, 'Yes, connect my other device');
   await enterPin(laptop, pin);
   await expect(laptop.getByText('Continue as Ana')).toBeVisible();
+  await expect(phone.getByRole('dialog')).toContainText('Your other device is connected');
+  await expect(phone.getByText(pin)).toBeHidden();
+  await look(phone, 'device-added', 'phone');
   await press(laptop, 'Open homework');
   await expect(laptop.getByText('Question 2 of 3')).toBeVisible();
   await answerOne(laptop);
@@ -121,6 +125,29 @@ test('a student continues her homework on a laptop with a code from her phone, w
   await press(stranger, 'Connect this device');
   await expect(stranger.getByRole('alert')).toContainText('has been used');
   expect(instructor.desk.flagged).toBeUndefined();
+  instructor.close();
+});
+
+test('after too many wrong codes, each device says what has happened', async ({ browser, baseURL }) => {
+  const instructor = new LiveInstructor(baseURL, 'Ms Wu');
+  const code = await instructor.openClass();
+  const { page: phone } = await attend(browser, code, 'Ana', { viewport: PHONE });
+  await press(phone, 'Class');
+  const pin = await showPin(phone);
+  const wrong = pin.startsWith('0') ? '11111111' : '00000000';
+
+  const classmate = new LiveStudent(baseURL, 'classmate');
+  const guess = () => classmate.request('pair', { code, token: newToken(), pin: wrong, name: 'Ana' });
+  await expect.poll(async () => (await guess()).code, { intervals: [20] }).toBe('too-many');
+  await expect.soft(phone.getByRole('alert')).toContainText('cancelled');
+
+  const laptop = await laptopAt(browser, `/class/${code}#pin-${wrong}`);
+  await press(laptop, 'Connect this device');
+  await expect(laptop.getByRole('alert')).toContainText(/Too many attempts. Try again in \d+ seconds/);
+
+  await press(phone, 'Get a new code');
+  await expect(phone.getByText(/^\d{4} \d{4}$/)).toBeVisible();
+  classmate.close();
   instructor.close();
 });
 

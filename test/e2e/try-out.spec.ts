@@ -40,6 +40,34 @@ test('a guest tries a general’s seat, which stores nothing and gives way to th
   for (const { page } of [ann, bo]) await page.context().close();
 });
 
+test('Back, or the host’s choice of another game, leads a guest from trying a seat to the lobby', async ({
+  browser,
+}) => {
+  const ann = await Person.arrive(browser, 'Ann', PHONE);
+  const bo = await Person.arrive(browser, 'Bo', PHONE);
+  await bo.join(await ann.createRoom());
+  const lobby = bo.page.locator('.lobby');
+  async function trySeat() {
+    await bo.button('Try your seat').click();
+    await expect(bo.stamp('Refuse')).toBeVisible();
+  }
+
+  await trySeat();
+  await bo.page.goBack();
+  await expect.soft(lobby).toBeVisible();
+  await expect(bo.page.locator('#content')).toBeFocused();
+
+  await trySeat();
+  await ann.page.locator('.games label', { hasText: /march/i }).click();
+  await expect(lobby).toBeVisible();
+  await ann.page.locator('.games label', { hasText: /battle/i }).click();
+  await expect(bo.button('Try your seat')).toBeVisible();
+
+  // Neither try has left an entry in the history.
+  await bo.page.goBack();
+  await expect(bo.page).not.toHaveURL(/room/);
+});
+
 test('a student tries both roles in the waiting room, unless a briefing follows', async ({ browser, baseURL }) => {
   const instructor = new LiveInstructor(baseURL, 'instructor');
   const code = await instructor.openClass(CLASS_DEFAULTS);

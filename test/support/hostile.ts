@@ -89,6 +89,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['waitingAccounts', { command: { type: 'match', person: 'p'.repeat(43), record: 'r1' } }],
   ['signIn', { code: 'ZZZZ99', link: TOKEN }],
   ['offerPin', { code: 'ZZZZ99', token: TOKEN }],
+  ['pinStatus', { code: 'ZZZZ99', token: TOKEN, pin: '00000000' }],
   ['pair', { code: 'ZZZZ99', token: TOKEN, pin: '12345678' }],
   ['namesake', { code: 'ZZZZ99', token: TOKEN }],
   ['dropName', { code: 'ZZZZ99', token: TOKEN }],

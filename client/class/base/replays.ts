@@ -53,10 +53,9 @@ export function provideRoomReplays(roomOf: () => RoomModel | undefined): void {
 
 /** Fetches one of the class's games, and waits a while for its verdict. */
 export function fetchSession(request: ClassModel['request'], session: string): Promise<Reply<'session'>> {
-  return withRetry(
-    () => request('session', { session }),
-    (reply) => reply.ok && reply.verdict === null,
-  );
+  return withRetry(() => request('session', { session }), {
+    unfinished: (reply) => reply.ok && reply.verdict === null,
+  });
 }
 
 /** Fetches one of the class's games, stores it in this browser and opens it. Returns an error message, or null. */

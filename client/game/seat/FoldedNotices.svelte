@@ -2,6 +2,7 @@
   import { seatNotices } from '../../platform/browser/notice-place.svelte.ts';
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
+  import { labelInName } from '../../ui/words/label-in-name.ts';
 
   /** Opens the notices that don't fit in the valley. The button covers the seat's `secret`, so it repeats it. */
   let { secret }: { secret: string } = $props();
@@ -9,20 +10,15 @@
 
 {#if seatNotices.folded !== null}
   {const { words, count, isBad } = $derived(seatNotices.folded)}
+  {const shown = $derived(seatNotices.isOpen ? m.board_notices({ count }) : words)}
   <button
     class={['bare-button', { bad: isBad }]}
     type="button"
-    aria-label={m.board_notices({ count })}
+    aria-label={labelInName([shown], m.board_notices({ count }))}
     aria-expanded={seatNotices.isOpen}
     onclick={() => (seatNotices.isOpen = !seatNotices.isOpen)}
   >
-    <span
-      class="lines"
-      data-cuts
-      data-words={seatNotices.isOpen ? m.board_notices({ count }) : words}
-      data-secret={secret}
-      style:--lines={secret === '' ? 3 : 2}
-    ></span>
+    <span class="lines" data-cuts data-words={shown} data-secret={secret} style:--lines={secret === '' ? 3 : 2}></span>
     <b>{count > 1 && !seatNotices.isOpen ? count : ''}<Icon name={seatNotices.isOpen ? 'up' : 'down'} /></b>
   </button>
 {/if}

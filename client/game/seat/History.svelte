@@ -6,6 +6,7 @@
   import { useCast } from '../../ui/parts/cast.ts';
   import type { Words } from '../../ui/words/protocol-words.ts';
   import { listed } from '../../ui/words/text.ts';
+  import { labelInName } from '../../ui/words/label-in-name.ts';
 
   /** The letters that a player has sent and received. The newest is first, unless that would move the buttons. */
   interface Props {
@@ -52,8 +53,10 @@
         </span>
       </p>
       {#if open}
-        <button class="button" type="button" aria-label={m.table_answer({ who, letter: text })} onclick={open}>
-          {play.view.received.get(letter.id)?.answered === true ? m.general_again() : m.history_answer()}
+        {const action = $derived(play.view.received.get(letter.id)?.answered ? m.general_again() : m.history_answer())}
+        {const name = $derived(labelInName([action], m.table_answer({ who, letter: text })))}
+        <button class="button" type="button" aria-label={name} onclick={open}>
+          {action}
         </button>
       {/if}
     </li>

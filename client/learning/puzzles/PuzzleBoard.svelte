@@ -17,6 +17,7 @@
   import OrderLabel from './OrderLabel.svelte';
   import { minValleyHeight, layOutLetterRows } from './rows.ts';
   import type { BoardMove, Controls, BoardPosition, RoadSpot } from './board-position.ts';
+  import { labelInName } from '../../ui/words/label-in-name.ts';
 
   /** The board with nothing hidden, where letters wait until they are let through. `--board-size` sets its text size. */
   let {
@@ -98,7 +99,7 @@
       <button
         class={{ hinted: action.id === hinted }}
         data-move={action.id}
-        aria-label={labelOf(action)}
+        aria-label={labelInName([action.title], labelOf(action))}
         onclick={() => void press(action.id, seat)}
       >
         {action.title}
@@ -170,7 +171,7 @@
             { hinted: straggler.id === hinted, narrow: picture.far.length > 3, last: to === picture.far.at(-1) },
           ]}
           data-move={straggler.id}
-          aria-label={labelOf(straggler)}
+          aria-label={labelInName([straggler.title, straggler.detail], labelOf(straggler))}
           disabled={!onmove}
           onclick={() => void press(straggler.id, from)}
         >

@@ -6,7 +6,7 @@
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';
-  import { optionLabel, optionSpeech, optionFaces } from './words.ts';
+  import { optionLabel, optionFaces } from './words.ts';
   import AnswerText from './AnswerText.svelte';
   import { hasFormula } from '../../ui/words/formulas.ts';
 
@@ -47,7 +47,6 @@
     <li>
       <Stamp
         title=""
-        label={[letter, optionSpeech(face), mark && `(${mark})`].filter(Boolean).join(' ')}
         class={{ key: isRight, picked: id === picked }}
         pressed={onpick && (isDiscussed || picked !== null) ? id === picked : undefined}
         aria-disabled={onpick === undefined}
@@ -65,8 +64,9 @@
           {#if key !== undefined && mark !== ''}<Icon name={isRight ? 'check' : 'close'} />{/if}
         </span>
         {#if face.notebook}
-          <div aria-hidden="true"><Notebook lines={face.notebook} /></div>
+          <div><Notebook lines={face.notebook} isInButton /></div>
         {/if}
+        {#if mark !== ''}<span class="hidden">({mark})</span>{/if}
       </Stamp>
       {#if text !== undefined && hasFormula(text)}
         <!-- A button hides its MathML from screen readers. -->

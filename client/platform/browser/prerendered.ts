@@ -10,10 +10,9 @@ async function endOfComposition(field: HTMLInputElement): Promise<void> {
   const app = document.getElementById('app');
   if (app === null || !('composing' in field.dataset)) return;
   app.hidden = true;
-  await new Promise((resolve) => field.addEventListener('compositionend', resolve, { once: true }));
-  // A press on the button ends a composition too, and must still find that button.
-  if (document.querySelector('#first button:active') !== null)
-    await new Promise((resolve) => addEventListener('pointerup', () => setTimeout(resolve), { once: true }));
+  await new Promise((resolve) => {
+    for (const type of ['compositionend', 'blur']) field.addEventListener(type, resolve, { once: true });
+  });
   app.hidden = false;
 }
 

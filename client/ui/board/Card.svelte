@@ -1,6 +1,7 @@
 <script lang="ts">
   import Icon from '../parts/Icon.svelte';
   import type { CardProps } from './pieces.ts';
+  import { labelInName } from '../words/label-in-name.ts';
 
   /** A letter, pinned under its sender or on its way. With `onpress` it is a button. */
   let {
@@ -31,7 +32,7 @@
     class={['face', look, { hinted, open: isOpen }]}
     type="button"
     data-move={move}
-    aria-label={label}
+    aria-label={label && labelInName([caption, title, detail], label)}
     aria-pressed={picked}
     aria-current={hinted ? 'step' : undefined}
     onclick={onpress}

@@ -14,8 +14,14 @@
   import Term from '../parts/Term.svelte';
 
   /** A notebook on a desk. A changed entry is struck out, never removed. */
-  let { lines, heading, children }: { lines: readonly Line[]; heading?: string | undefined; children?: Snippet } =
-    $props();
+  interface Props {
+    lines: readonly Line[];
+    heading?: string | undefined;
+    /** Its words are part of a button's name, where a group's label would replace them. */
+    isInButton?: boolean;
+    children?: Snippet;
+  }
+  let { lines, heading, isInButton = false, children }: Props = $props();
 
   const page = $derived(heading);
   /** The entries that were there when the page was opened. They don't get the writing animation. */
@@ -25,8 +31,8 @@
   });
 </script>
 
-<section role="group" aria-label={m.general_notebook()}>
-  <p class="eyebrow" aria-hidden="true">
+<section {...!isInButton && { role: 'group', 'aria-label': m.general_notebook() }}>
+  <p class="eyebrow" aria-hidden={!isInButton}>
     {heading ? m.notebook_page({ page: heading }) : m.general_notebook()}<Term of={m.terms_storage()} />
   </p>
   <dl hidden={lines.length === 0}>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { HTMLButtonAttributes } from 'svelte/elements';
   import type { LetterFace } from '../words/protocol-words.ts';
+  import { labelInName } from '../words/label-in-name.ts';
 
   /** A button for a move on a desk. All stamps look alike, so that none hints at the right move. */
   interface Props extends LetterFace, Omit<HTMLButtonAttributes, 'title'> {
@@ -21,7 +22,7 @@
   class={['stamp', { hinted }, rest.class]}
   type="button"
   data-move={move}
-  aria-label={label}
+  aria-label={label && labelInName([title, detail], label)}
   aria-pressed={pressed}
   aria-current={hinted ? 'step' : undefined}
   onclick={onpress}

@@ -168,6 +168,9 @@ export interface SectionsDeclaration {
       };
 }
 
+/** A code that was replaced counts as `expired`. It is `cancelled` by too many wrong tries. */
+export type PinStatus = 'open' | 'used' | 'expired' | 'cancelled';
+
 export interface PinOffer {
   /** The hash of the code. */
   readonly pin: string;

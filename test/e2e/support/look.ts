@@ -23,6 +23,10 @@ export interface Looks extends Appearance {
   readonly name: string;
 }
 
+/** The width down to which pages reflow (WCAG 1.4.10). It is a laptop's window at 400% zoom. */
+const NARROWEST = 320;
+const WIDEST_PHONE = 430;
+
 export const PHONE = { width: 360, height: 780 };
 export const LAPTOP = { width: 1280, height: 800 };
 
@@ -69,6 +73,25 @@ export async function check(page: Page, state: string): Promise<void> {
   expect.soft(await overflowing(page), `${state}: words overflow`).toEqual([]);
   expect.soft(await smallFields(page), `${state}: Safari on a phone enlarges the page for these`).toEqual([]);
   expect(await violations(page), state).toEqual([]);
+  expect.soft(await overflowingOnNarrowest(page), `${state}: words overflow at ${NARROWEST} px`).toEqual([]);
+}
+
+/** Narrows a phone's window for a moment. A laptop's is left alone, because its page would lose what is open. */
+async function overflowingOnNarrowest(page: Page): Promise<readonly string[]> {
+  const size = page.viewportSize();
+  if (size === null || size.width > WIDEST_PHONE || size.width <= NARROWEST) return [];
+  await resize(page, { ...size, width: NARROWEST });
+  const found = await overflowing(page);
+  await resize(page, size);
+  return found;
+}
+
+async function resize(page: Page, viewport: Appearance['viewport']): Promise<void> {
+  await page.setViewportSize(viewport);
+  // What measures its own width draws itself anew in the next frame.
+  await page.evaluate(async () => {
+    for (let frames = 0; frames < 2; frames += 1) await new Promise(requestAnimationFrame);
+  });
 }
 
 export async function change(page: Page, { viewport, locale, colorScheme }: Appearance): Promise<void> {

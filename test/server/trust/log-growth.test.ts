@@ -482,6 +482,7 @@ describe('in a class', () => {
         await guest.request('claim', { code: room, name: 'guest', token: newToken(), again: false });
         await host.request('answerClaim', { claim: i + 1, admit: true, room });
       },
+      pinStatus: null,
       offerPin: () => guest.request('offerPin', { code, token: students[0].token }),
       join: (i) => guest.request('join', { code: room, name: `guest ${i}` }),
       attend: (i) => guest.request('attend', { code, name: `guest ${i}`, token: newToken() }),

@@ -105,6 +105,7 @@ const teaching: Trade = async (client, socket) => {
   await ask('enterClass', { code, token });
   const pupil = await ask('attend', { code, name: 'pupil', token: newToken() });
   const { pin } = await ask('offerPin', { code, token: pupil.token });
+  await ask('pinStatus', { code, token: pupil.token, pin });
   await ask('pair', { code, token: newToken(), pin });
   await ask('namesake', { code, token: pupil.token });
   await ask('dropName', { code, token: pupil.token });

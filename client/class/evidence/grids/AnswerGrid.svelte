@@ -103,7 +103,7 @@
               {:else}
                 <button
                   class="cell {state}"
-                  aria-label="{letter} {STATES[state]()}"
+                  aria-label="{state === 'working' && isOffline ? m.answers_offline() : letter} {STATES[state]()}"
                   aria-haspopup="dialog"
                   tabindex="-1"
                   onclick={() => oncell(student, c)}

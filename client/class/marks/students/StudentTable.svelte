@@ -17,6 +17,7 @@
   import { type StandingsByRecord, type StudentColumn } from './student-columns.ts';
   import { ONE_SCREEN } from '../grid-layout.svelte.ts';
   import StudentName from '../StudentName.svelte';
+  import { labelInName } from '#client/ui/words/label-in-name.ts';
 
   type Sorting = Omit<RowOrder<Row>, 'column'> & { readonly by: string | null };
 
@@ -169,11 +170,10 @@
                 <button
                   tabindex="-1"
                   title={state}
-                  aria-label={m.concepts_cell({
-                    name: nameWords(row),
-                    concept: state,
-                    state: STANDING_WORDS['needs-work'](),
-                  })}
+                  aria-label={labelInName(
+                    [needs.length],
+                    m.concepts_cell({ name: nameWords(row), concept: state, state: STANDING_WORDS['needs-work']() }),
+                  )}
                   onclick={() => onpick(row, needs[0])}
                 >
                   <StandingMark standing="needs-work" />

@@ -119,15 +119,9 @@
       </span><Icon name={unfolded ? 'down' : 'up'} />
     </button>
     <div class="tools folds">
-      <button
-        class="say row-2 bare-button"
-        aria-label={m.notes_heading()}
-        aria-describedby="{uid}-line"
-        aria-expanded={showsNotes}
-        onclick={() => (showsNotes = !showsNotes)}
-      >
+      <button class="say row-2 bare-button" aria-expanded={showsNotes} onclick={() => (showsNotes = !showsNotes)}>
         <u class="bold">{m.notes_short()}</u><Icon name={showsNotes ? 'down' : 'up'} />
-        <span class="one-line" id="{uid}-line" data-cuts>{showsNotes ? '' : line}</span>
+        <span class="one-line" data-cuts>{showsNotes ? '' : line}</span>
       </button>
       {#if model.may('co-instructor')}
         <button class="bare-button text-button bold" onclick={onedit}>

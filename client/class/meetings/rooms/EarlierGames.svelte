@@ -4,6 +4,7 @@
   import Icon from '#client/ui/parts/Icon.svelte';
   import { providedReplays } from '../../base/replays.ts';
   import type { CardSize } from './room-card-model.svelte.ts';
+  import { labelInName } from '#client/ui/words/label-in-name.ts';
 
   /** How a room's earlier games in this sitting went. Pressing one opens its replay. */
   interface Props {
@@ -26,17 +27,18 @@
     {const number = $derived(battle ?? night ?? i + 1)}
     {const kind = $derived(battle === undefined ? (night === undefined ? 'game' : 'night') : 'battle')}
     {const label = $derived(m.board_earlier_game({ kind, number, result }))}
+    {const brief = $derived(m.board_earlier_brief({ kind, number, result }))}
     {const look = $derived({ 'soft-good': result === 'agreed', 'soft-bad': result === 'broken' })}
     {#if size === 'compact'}
       <span class={['chip', look]} role="img" aria-label={label} title={label}><Icon name={ICONS[result]} /></span>
     {:else}
       <button
         class={['chip', look]}
-        aria-label={label}
+        aria-label={labelInName([brief], label)}
         title={label}
         onclick={async () => onreplay((await replays(session)?.(0)) ?? null)}
       >
-        {#if result !== 'failed'}<Icon name={ICONS[result]} />{/if}{m.board_earlier_brief({ kind, number, result })}
+        {#if result !== 'failed'}<Icon name={ICONS[result]} />{/if}{brief}
       </button>
     {/if}
   {/each}

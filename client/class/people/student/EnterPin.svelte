@@ -2,6 +2,7 @@
   import { untrack, type Snippet } from 'svelte';
   import { plainText } from '#shared/engine/room/typed-text.ts';
   import { m } from '#messages';
+  import { showBusyUntil } from '#client/platform/browser/waiting-button.ts';
   import { withRetry } from '#client/platform/net/retry-when-busy.ts';
   import { pairDevice } from '#client/accounts/student-requests.ts';
   import Dialog from '#client/ui/parts/Dialog.svelte';
@@ -30,7 +31,7 @@
     error = pin.length === 8 ? null : m.device_pin_length;
     if (isBusy || error !== null) return;
     isBusy = true;
-    const reply = await withRetry(() => pairDevice(code, pin, name.trim()));
+    const reply = await showBusyUntil(withRetry(() => pairDevice(code, pin, name.trim()), { longestPauseS: 2 }));
     isBusy = false;
     if (reply.ok) onpaired();
     else error = () => refusalWords(reply);

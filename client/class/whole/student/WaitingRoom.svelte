@@ -23,11 +23,15 @@
   const played = $derived(findProtocol(protocols, view));
   const words = $derived(played?.live.value?.classWords);
   const mayTry = $derived(played?.live.value?.tryOut !== undefined && view.beforeBriefing !== true);
-  let isTrying = $state(false);
+  /** A try ends when it is no longer offered. */
+  let isTrying = $derived.by(() => {
+    void mayTry;
+    return false;
+  });
   $effect(() => played?.live.prefetch());
 </script>
 
-{#if isTrying && mayTry}
+{#if isTrying}
   <TryOut of={view} seats={ROLES.toReversed()} onclose={() => (isTrying = false)} />
 {:else}
   <section class="page-body narrow stack-3">

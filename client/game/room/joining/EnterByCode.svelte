@@ -190,7 +190,12 @@
           <JoinRetryNotice again={backoff.again} />
         {:else if !isQuestioned || questions.current?.code === 'which-student'}
           <!-- Any other question has its own buttons. -->
-          <button class={['button main-button', { primary: !needsSignIn }]} data-early="join" aria-disabled={isJoining}>
+          <button
+            class={['button main-button', { primary: !needsSignIn }]}
+            data-early="join"
+            data-other-label={m.join_joining()}
+            aria-disabled={isJoining}
+          >
             {isJoining ? m.join_joining() : words.button()}
           </button>
           {#if !needsSignIn}<p class="quiet small">{words.then()}</p>{/if}

@@ -41,8 +41,13 @@
     return view.lesson === null ? cast.job?.(place) : undefined;
   });
 
-  let isTrying = $state(false);
   const mayTry = $derived(view.you.seat !== null && view.lesson === null);
+  const protocol = $derived(view.protocol);
+  /** A try ends when the host chooses another game, or the seat is lost. */
+  let isTrying = $derived.by(() => {
+    void [protocol, mayTry];
+    return false;
+  });
 </script>
 
 {#snippet tryButton(isPrimary: boolean)}
@@ -59,7 +64,7 @@
   {/if}
 {/snippet}
 
-{#if isTrying && mayTry && view.you.seat !== null}
+{#if isTrying && view.you.seat !== null}
   <TryOut of={view} seats={[view.you.seat]} onclose={() => (isTrying = false)} />
 {:else}
   <div class="lobby page-body stack-2 one-column">

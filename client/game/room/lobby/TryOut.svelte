@@ -1,14 +1,15 @@
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount } from 'svelte';
   import type { Named } from '#shared/engine/game/protocol-id.ts';
   import type { Seat } from '#shared/engine/game/seats.ts';
-  import { focusContent } from '#client/platform/browser/keep-focus.ts';
+  import { showNewScreen } from '#client/platform/browser/keep-focus.ts';
+  import { closeOnBack } from '#client/platform/browser/navigation.ts';
   import { m } from '#messages';
   import { useCast } from '#client/ui/parts/cast.ts';
   import Later from '#client/ui/parts/Later.svelte';
   import WithProtocol from '#client/ui/parts/WithProtocol.svelte';
 
-  /** Takes the place of a lobby or a waiting room, while its visitor tries these seats one after another. */
+  /** Takes the place of a lobby or a waiting room, while its visitor tries these seats one after another. Back closes it. */
   let { of, seats, onclose }: { of: Named; seats: readonly Seat[]; onclose: () => void } = $props();
 
   const cast = useCast();
@@ -17,27 +18,22 @@
   const seat = $derived(seats[tried] ?? 'A1');
   const following = $derived(seats[tried + 1]);
 
+  onMount(() => closeOnBack(() => onclose()));
   onMount(() => {
-    scrollTo({ top: 0 });
-    focusContent();
+    void showNewScreen();
+    return () => void showNewScreen();
   });
-
-  async function close(): Promise<void> {
-    onclose();
-    await tick();
-    focusContent();
-  }
 </script>
 
 {#snippet top()}
   <div class="bar spread">
     <h1 class="heading-3">{m.try_heading({ role: cast.role(seat) })}</h1>
-    <button class="button plain" onclick={close}>{m.try_leave()}</button>
+    <button class="button plain" onclick={onclose}>{m.try_leave()}</button>
   </div>
 {/snippet}
 {#snippet next()}
   {#if following === undefined}
-    <button class="button primary main-button" onclick={close}>{m.try_done()}</button>
+    <button class="button primary main-button" onclick={onclose}>{m.try_done()}</button>
   {:else}
     <button class="button primary main-button" onclick={() => (tried += 1)}>
       {m.try_next({ role: cast.role(following) })}

@@ -75,7 +75,7 @@
     aria-label={m.own_lesson_add_to({ what: heading })}
     onclick={() => editing.add(path, fresh)}
   >
-    {list.length === 0 ? m.own_lesson_add_first() : m.own_lesson_add()}
+    {m.own_lesson_add()}
   </button>
 </section>
 

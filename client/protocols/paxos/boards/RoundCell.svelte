@@ -1,6 +1,6 @@
 <script lang="ts" module>
   export interface CellAction {
-    /** For screen readers. */
+    /** Follows the cell's own words, for screen readers. */
     readonly label: string;
     /** Replaces what the cell says. */
     readonly title?: string | undefined;
@@ -39,8 +39,8 @@
 </script>
 
 {#snippet face()}
-  {#if label !== undefined}<span class="hidden">{label}</span>{/if}
-  <b aria-hidden={label !== undefined}>
+  {#if label !== undefined && !press}<span class="hidden">{label}</span>{/if}
+  <b aria-hidden={label !== undefined && !press}>
     {#if request !== undefined}
       <svg class="envelope" viewBox="-15 -11 30 22" aria-hidden="true">
         <Messenger army={armyOf(request.from)} x={0} y={0} />
@@ -54,21 +54,15 @@
     {/if}
   </b>
   {#if detail !== ''}
+    <small class={['brief', { blow: isBlow }]} aria-hidden={!press}>{brief}</small>
     <small class={['full', { blow: isBlow }]}>{detail}</small>
-    <small class={['brief', { blow: isBlow }]} aria-hidden="true">{brief}</small>
   {/if}
   {#if isLink}<span class="hidden">{m.cell_link()}</span>{/if}
 {/snippet}
 
 {#if press}
-  <button
-    class={look}
-    type="button"
-    aria-label={detail === '' ? press.label : `${press.label} (${detail})`}
-    aria-pressed={press.pressed}
-    onclick={press.onpress}
-  >
-    {@render face()}
+  <button class={look} type="button" aria-pressed={press.pressed} onclick={press.onpress}>
+    {@render face()}<span class="hidden">: {press.label}</span>
   </button>
 {:else}
   {#key `${state} ${arrivals}`}

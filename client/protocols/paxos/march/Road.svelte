@@ -54,9 +54,9 @@
     buttons[next]?.focus();
   }
 
-  function spoken({ name, label: what, star }: FortTile, i: number): string {
+  function stateWords({ label: what, star }: FortTile, i: number): string {
     const prize = star && (star === 'won' ? m.march_road_star_won() : m.march_road_star());
-    return m.march_at({ fort: name, what: [what, prize, i === run && m.march_gap()].filter(Boolean).join(', ') });
+    return [what, prize, i === run && m.march_gap()].filter(Boolean).join(', ');
   }
 </script>
 
@@ -100,7 +100,6 @@
           class={[classes, 'bare-button']}
           type="button"
           data-fort={i + 1}
-          aria-label={spoken(tile, i)}
           aria-pressed={opens ? undefined : selected === i + 1}
           aria-keyshortcuts={keyed ? String.fromCodePoint(65 + i) : undefined}
           tabindex={(selected ?? 1) === i + 1 ? 0 : -1}
@@ -108,10 +107,12 @@
           onclick={() => onselect(i + 1)}
           onkeydown={(event) => step(event, i)}
         >
-          {@render face(tile, i)}
+          {@render face(tile, i)}<span class="hidden">: {stateWords(tile, i)}</span>
         </button>
       {:else}
-        <div class={classes} role="img" aria-label={spoken(tile, i)}>{@render face(tile, i)}</div>
+        <div class={classes} role="img" aria-label={m.march_at({ fort: tile.name, what: stateWords(tile, i) })}>
+          {@render face(tile, i)}
+        </div>
       {/if}
     {/each}
   </div>

@@ -21,6 +21,8 @@
   const MAX_ENTRIES = 4;
 
   const { id, from, to, term, label, state, isCopy = false } = $derived(letter);
+  /** A button's name is what it shows, and then its label, which says the rest. */
+  const isButton = $derived(onpress !== undefined && state !== 'captured');
   const { title, entries = [], note } = $derived(faceOf());
   const look = $derived([
     'letter',
@@ -63,10 +65,12 @@
 {#snippet face()}
   <span class="head">
     <Crest id={from} name={sender} />
-    <b class={{ hidden: isHeadedByStep }}>{title}</b>
-    {#if isHeadedByStep}<b aria-hidden="true">{step}</b>{/if}
-    <span class={['postage', { long: term > 9 }]} style:background={termColour(term)} aria-hidden="true">{term}</span>
-    <span class="hidden">{m.raft_board_signature({ from: sender, term })}</span>
+    <b class={{ hidden: isHeadedByStep }} aria-hidden={isButton && isHeadedByStep}>{title}</b>
+    {#if isHeadedByStep}<b aria-hidden={!isButton}>{step}</b>{/if}
+    <span class={['postage', { long: term > 9 }]} style:background={termColour(term)} aria-hidden={!isButton}>
+      {term}
+    </span>
+    {#if !isButton}<span class="hidden">{m.raft_board_signature({ from: sender, term })}</span>{/if}
   </span>
   {#if letter.kind === 'march'}
     <span class="goal">{placeName(letter.entry)}</span>
@@ -104,15 +108,10 @@
   {/if}
 {/snippet}
 
-{#if onpress && state !== 'captured'}
-  <button
-    class={look}
-    style:--away={from - to}
-    data-move={id}
-    aria-label={isHinted && label !== undefined ? m.puzzle_hinted({ move: label }) : label}
-    onclick={() => onpress(id)}
-  >
+{#if isButton}
+  <button class={look} style:--away={from - to} data-move={id} onclick={() => onpress?.(id)}>
     {@render face()}
+    {#if label !== undefined}<span class="hidden">: {isHinted ? m.puzzle_hinted({ move: label }) : label}</span>{/if}
   </button>
 {:else}
   <div class={look} style:--away={from - to}>{@render face()}</div>

@@ -14,6 +14,7 @@
   import Standing from './Standing.svelte';
   import StepHeads from './StepHeads.svelte';
   import type { BoardView, LetterView } from './view.ts';
+  import { labelInName } from '#client/ui/words/label-in-name.ts';
 
   /**
    * Raft's board. Each server has a row, with its log on the hill and its letters in the valley. At dawn the letters
@@ -110,7 +111,7 @@
                 <button
                   class={{ hinted: move === hinted }}
                   data-move={move}
-                  aria-label={move === hinted ? m.puzzle_hinted({ move: label }) : label}
+                  aria-label={labelInName([title], move === hinted ? m.puzzle_hinted({ move: label }) : label)}
                   onclick={() => void press(move, id)}
                 >
                   {title}

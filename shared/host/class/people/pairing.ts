@@ -3,7 +3,7 @@
  * address, because a whole class may pair from one address at once, with its share of typos.
  */
 import { PAIRING_MS } from '#shared/class/people/pins-part.ts';
-import type { PinOffer } from '#shared/class/people/types.ts';
+import type { PinOffer, PinStatus } from '#shared/class/people/types.ts';
 import { withPairing } from '#shared/class/people/devices/pairing.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { takeTokens, type TokenBucket } from '../../base/token-bucket.ts';
@@ -50,6 +50,15 @@ export class Pairing {
     if (this.#open().some(([, offer]) => offer.pin === hash)) return this.offer(by, newPin);
     this.#misses.delete(log.decided.pins?.get(by)?.pin ?? '');
     return (await log.record({ type: 'pin-offered', by, pin: hash, until: this.#deps.wallTime() + PAIRING_MS })) ?? pin;
+  }
+
+  /** What has become of a code that this device showed. It says nothing of other devices' codes, so it is no guess. */
+  statusOf(by: string, pin: string): PinStatus {
+    const offer = this.#class.log.state.pins?.get(by);
+    if (offer === undefined) return 'cancelled';
+    if (offer.pin !== this.#hashOf(pin)) return 'expired';
+    if (offer.usedBy !== undefined) return 'used';
+    return this.#deps.wallTime() < offer.until ? 'open' : 'expired';
   }
 
   /** The hash of the token of the device that shows this code. A wrong code counts as a guess. */

@@ -47,7 +47,7 @@
 
 <section class="card pad-4 stack-2" aria-label={m.own_lesson_bring()}>
   <label class={['zone stack-1 pad-4', { over }]}>
-    <input class="hidden" type="file" multiple aria-label={m.own_lesson_bring()} onchange={choose} />
+    <input class="hidden" type="file" multiple onchange={choose} />
     <Icon name="slip" />
     <strong class="heading-4">{over ? m.library_drop_now() : m.own_lesson_drop()}</strong>
     <span class="muted">{m.own_lesson_drop_hint()}</span>

@@ -41,6 +41,13 @@ export const DEVICE_HANDLERS = {
       : pin;
   }),
 
+  pinStatus: withClassCode(async (found, { code, token, pin }, { deps }) => {
+    // Another server may have taken the code.
+    const { personalData, pairing } = (await deps.classes.latest(code)) ?? found;
+    const device = personalData.deviceWith(hashToken(token));
+    return device === null ? refused('bad-token') : { ok: true, status: pairing.statusOf(device.token, pin) };
+  }),
+
   pair: withClassCode(async (found, { code, token, pin, name: typed }, { deps, throttle }) => {
     // Another server may have made the offer.
     const classroom = (await deps.classes.latest(code)) ?? found;

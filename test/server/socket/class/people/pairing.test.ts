@@ -70,6 +70,23 @@ describe('a code', () => {
     expect(JSON.stringify(await term.store.read(classStream(term.code)))).not.toContain(pin);
   });
 
+  test('has a status that only the device which shows it can read', async () => {
+    const { term, ask, phone, offer, enter, pin } = await offered();
+    const statusOf = async (shown, token = phone) => (await ask('pinStatus', { token, pin: shown })).status;
+    expect([await statusOf(pin), await statusOf(pin, await term.attend(BEN))]).toEqual(['open', 'cancelled']);
+    await enter(pin);
+    term.now += PAIRING_MS;
+    expect(await statusOf(pin)).toBe('used');
+
+    const unused = await offer();
+    term.now += PAIRING_MS;
+    expect([await statusOf(pin), await statusOf(unused)]).toEqual(['expired', 'expired']);
+
+    const missed = await offer();
+    for (let by = 1; by <= 5; by += 1) await enter(mistyped(missed, by), { name: ANA });
+    await expect.poll(() => statusOf(missed)).toBe('cancelled');
+  });
+
   test('is not used up by a device that is refused as another student’s', async () => {
     const { term, enter, pin } = await offered();
     expect([await enter(pin, { token: await term.attend(BEN) }), await enter(pin)]).toEqual([

@@ -29,6 +29,7 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       attend: { code, token: newToken(), name: '' },
       signIn: { code, link: newToken() },
       offerPin: { code, token: newToken() },
+      pinStatus: { code, token: newToken(), pin: '00000000' },
       pair: { code, token: newToken(), pin: '00000000' },
       namesake: { code, token: newToken() },
       dropName: { code, token: newToken() },
