@@ -259,7 +259,7 @@ test('every prepared slide and step passes the visual checks, and notes show onl
     await expect(current).toHaveText(name);
     if (state === 'warm-up') {
       await page.locator('.strip').click();
-      await press(page, /Your notes|教学提示/);
+      await press(page, /^(Notes|提示)/);
     }
     await expect(page.getByText(/^(Say:|可以这样讲：)$/)).toBeVisible();
     await lookAround(page, `class-now-${state}`, LOOKS);

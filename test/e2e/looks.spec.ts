@@ -55,6 +55,14 @@ test('the axe check catches low contrast, even on a repeat run, and targets too 
   expect((await violations(page)).map(({ id }) => id)).toContain('target-size');
 });
 
+test('the axe check catches a name that leaves out its control’s visible words', async ({ page }) => {
+  await page.goto('/lessons/none-such');
+  await page.getByRole('main').evaluate((main) => {
+    main.insertAdjacentHTML('beforeend', '<button class="button" aria-label="Send the letter">Promise</button>');
+  });
+  expect(await violations(page)).toMatchObject([{ id: 'label-content-name-mismatch' }]);
+});
+
 test('the home page, lobby, watcher’s view and verdict pass the visual checks @ci', async ({ page, browser }) => {
   await page.goto('/');
   await lookAround(page, 'home');

@@ -64,9 +64,9 @@ test('a guest plays two nights of the march, in both roles, through a reload and
   await guest.press(guest.stamp('Promise'));
   await expect(guest.warning).toBeVisible();
   await expect.poll(() => misfits(page)).toEqual([]);
-  await guest.press(guest.button('Write down #4'));
+  await guest.press(guest.button('Write #4'));
   await page.reload();
-  await expect(guest.button('Write down #4')).toHaveAttribute('aria-pressed', 'true');
+  await expect(guest.button('Write #4')).toHaveAttribute('aria-pressed', 'true');
   await guest.press(guest.button(/^Report #/));
   await check(page, 'march-general');
   await picture('march-seats', page);
@@ -83,7 +83,7 @@ test('a guest plays two nights of the march, in both roles, through a reload and
   await guest.atTable('P2');
   const generals = friends.slice(0, 3);
   const replies = (kind) => guest.cards(kind);
-  await guest.press(page.getByRole('button', { name: /^Write to/, pressed: false }));
+  await guest.press(page.getByRole('button', { name: /Write to general/, pressed: false }));
   await guest.move(guest.button('Ask with #5'));
   await playUntil(generals, async () => (await replies(/^promise/).count()) === 3);
   await expect(page.getByRole('log', { name: 'News' })).toContainText('Birch: promise #5');
@@ -144,7 +144,7 @@ test('just after a general’s screen changes, a tap on a reply is ignored, but 
   const { others, general } = await tableOf(browser, baseURL, 3, 1, (seat) => `Ann${seat}`);
   await general.page.evaluate(() => document.documentElement.style.setProperty('--t-settle', '1000s'));
   await others.P1.do({ type: 'prepare', fort: 1, n: 22, to: ['A2'] });
-  const write = general.stamp('Write down #22 as promised');
+  const write = general.stamp('Write #22 as promised');
   await general.press(write);
   await expect(write).toHaveAttribute('aria-pressed', 'true');
   await expect(general.stamp('Promise')).toBeVisible();

@@ -45,10 +45,10 @@ test('a newcomer completes the first lessons one after another', async ({ page }
   await page.getByRole('link', { name: '一个将军' }).tap();
   await page.getByRole('button', { name: '开始', exact: true }).tap();
   for (const taps of [
-    ['记下承诺：#1', '承诺'],
-    ['记下承诺：#2', '承诺'],
+    ['记下 #1（承诺）', '承诺'],
+    ['记下 #2（承诺）', '承诺'],
     ['拒绝'],
-    ['记下接受：#2 07:00', '接受'],
+    ['记下 #2 07:00（接受）', '接受'],
     ['07:00 进攻'],
   ]) {
     for (const name of taps) await stamp(name);

@@ -74,7 +74,7 @@ async function check(browser: DrivenBrowser, state: string): Promise<void> {
 
 /** Answers a general's first letter, a prepare, with a promise. */
 async function promise(browser: DrivenBrowser, state: string): Promise<void> {
-  const stamp = /^Write down #1 as promised$/;
+  const stamp = /^Write #1 as promised$/;
   // WebDriver clicks without waiting for the letter to come to rest, and may miss.
   const isWritten = () => browser.run(() => document.querySelector('article [aria-pressed=true]') !== null);
   await expect(async () => {
@@ -97,7 +97,7 @@ async function lesson(browser: DrivenBrowser, origin: string): Promise<void> {
   await browser.open(`${origin}/lessons/one-general`);
   await browser.click('button', /^Start$/);
   await promise(browser, 'lesson');
-  await browser.see('button', /^Write down #2 as promised$/);
+  await browser.see('button', /^Write #2 as promised$/);
   await endGame(browser);
   await check(browser, 'lesson-ending');
 }

@@ -1,12 +1,12 @@
 /**
- * No words overflow on the narrowest phone, in either language: the pages that need nobody else. Tables, verdicts,
- * replays and classes are looked at by their own tests, with the same eyes (table/look.ts).
+ * No words overflow at 320 px, in either language: the pages that need nobody else. Tables, verdicts,
+ * replays and classes are looked at by their own tests, with the same eyes (support/look.ts).
  */
 import type { Page } from '@playwright/test';
 import { LESSONS } from '../support/built-in-lessons.ts';
 import { expect, test } from './fixtures.ts';
 import { DAMAGED, FATAL, SOUND } from './records.ts';
-import { change, NARROW, smallFields } from './support/look.ts';
+import { change, NARROW, NARROWEST, smallFields } from './support/look.ts';
 import { overflowing } from './support/overflow.ts';
 import { variantsFor } from './support/sample.ts';
 
@@ -20,7 +20,7 @@ const RECORDS = Object.entries({ FATAL, SOUND, DAMAGED }).map(([name, text]) => 
 async function fits(page: Page, state: string): Promise<void> {
   await expect(page.getByRole('heading', { level: 1 }).first()).toBeVisible();
   for (const locale of LOCALES) {
-    await change(page, { ...NARROW, locale });
+    await change(page, { ...NARROW, viewport: { width: NARROWEST, height: 568 }, locale });
     expect.soft(await overflowing(page), `${state}, ${locale}`).toEqual([]);
   }
   expect.soft(await smallFields(page), state).toEqual([]);

@@ -35,7 +35,7 @@ test('a rehearsal has simulated students and a Rehearsal badge, and the projecto
   await expect(page.getByText('Student 1 (2)')).toHaveCount(0);
 
   await instructor.next('Start briefing').click();
-  await instructor.button('Your notes').click();
+  await instructor.button(/^Notes/).click();
   await instructor.button('Edit notes').click();
   await page.getByRole('textbox', { name: /^Notes/ }).fill('Open the windows.');
   await instructor.button('Discard changes').click();

@@ -59,7 +59,7 @@ test('the players’ desks pass the visual checks, from the first letter to a br
   await lookAround(general, 'general-first');
 
   await olga.move(olga.stamp('用 #1 请求承诺'));
-  await bo.press(bo.stamp('记下承诺：#1'));
+  await bo.press(bo.stamp('记下 #1（承诺）'));
   await lookAround(general, 'general-letter');
   await bo.press(bo.stamp('拒绝'));
   await expect(bo.warning).toBeVisible();

@@ -11,5 +11,6 @@ const wordsOf = (text: string): string =>
 export function labelInName(shown: readonly (string | number | undefined)[], label: string): string {
   const face = shown.filter((part) => part !== undefined && part !== '').join(' ');
   const words = wordsOf(face);
-  return words.trim() === '' || wordsOf(label).includes(words) ? label : `${face}: ${label}`;
+  if (words.trim() === '' || wordsOf(label).includes(words)) return label;
+  return words.includes(wordsOf(label)) ? face : `${face}: ${label}`;
 }

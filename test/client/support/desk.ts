@@ -7,7 +7,16 @@ import { m } from '#messages';
 type Name = string | RegExp;
 
 const plain = (text?: string | null): string => (text ?? '').replaceAll(/\s+/g, ' ').trim();
-const nameOf = (control: Element): string => plain(control.getAttribute('aria-label') ?? control.textContent);
+
+/** A control's name, without the visible words that `labelInName` adds to its label. */
+function nameOf(control: Element): string {
+  const name = plain(control.getAttribute('aria-label') ?? control.textContent);
+  if (!control.hasAttribute('aria-label')) return name;
+  const face = plain([...control.querySelectorAll('b, small')].map((part) => part.textContent).join(' '));
+  if (name === face) return plain(control.querySelector('b').textContent);
+  return name.startsWith(`${face}: `) ? name.slice(face.length + 2) : name;
+}
+
 const isNamed = (control: Element, name: Name): boolean =>
   typeof name === 'string' ? nameOf(control) === name : name.test(nameOf(control));
 

@@ -11,7 +11,7 @@ const reported = (report: Pair | null): string => (report === null ? 'nothing' :
 
 /** Makes the taps that come before a promise's stamp, and returns that stamp. */
 export async function preparePromise(general: Person, n: number, report: Pair | null = null): Promise<Locator> {
-  const write = general.stamp(`Write down #${n} as promised`);
+  const write = general.stamp(`Write #${n} as promised`);
   const both = general.stamp(new RegExp(`^(Report ${reported(report)} Write|Write #${n}) and promise$`));
   await write.or(both).waitFor();
   if (!(await write.isVisible())) return both;
@@ -30,8 +30,8 @@ export async function accept(general: Person, n: number, time: string, { raises 
   await expect(general.letter).toContainText(`accept #${n}: attack at ${time}`);
   const both = general.stamp('Write it and accept');
   if (await both.isVisible()) return general.move(both);
-  await general.press(general.stamp(`Write down ${sign([n, time])} as accepted`));
-  if (raises) await general.press(general.stamp(`Write down #${n} as promised`));
+  await general.press(general.stamp(`Write ${sign([n, time])} as accepted`));
+  if (raises) await general.press(general.stamp(`Write #${n} as promised`));
   await general.move(general.stamp('Accept'));
 }
 

@@ -24,7 +24,7 @@ export interface Looks extends Appearance {
 }
 
 /** The width down to which pages reflow (WCAG 1.4.10). It is a laptop's window at 400% zoom. */
-const NARROWEST = 320;
+export const NARROWEST = 320;
 const WIDEST_PHONE = 430;
 
 export const PHONE = { width: 360, height: 780 };

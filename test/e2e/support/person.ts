@@ -50,8 +50,13 @@ export class Person {
     return this.page.locator('.seat').getByRole('alert');
   }
 
+  /** A string is the whole of the stamp's name, of its label after its face, or of a labelled stamp's title. */
   stamp(name: string | RegExp): Locator {
-    return this.desk.getByRole('button', { name, exact: true });
+    if (name instanceof RegExp) return this.desk.getByRole('button', { name });
+    const words = RegExp.escape(name).replaceAll('\\x20', '\\s');
+    const title = this.page.locator('b', { hasText: new RegExp(`^${words}$`) });
+    const labelled = this.desk.locator('button[aria-label]:visible', { has: title });
+    return this.desk.getByRole('button', { name: new RegExp(`(^|: )${words}$`) }).or(labelled);
   }
 
   /** A row of the table of rounds. */

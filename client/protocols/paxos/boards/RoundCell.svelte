@@ -1,6 +1,6 @@
 <script lang="ts" module>
   export interface CellAction {
-    /** Follows the cell's own words, for screen readers. */
+    /** For screen readers. */
     readonly label: string;
     /** Replaces what the cell says. */
     readonly title?: string | undefined;
@@ -16,6 +16,7 @@
   import { m } from '#messages';
   import Messenger from '#client/ui/board/Messenger.svelte';
   import Icon from '#client/ui/parts/Icon.svelte';
+  import { labelInName } from '#client/ui/words/label-in-name.ts';
   import { cellFace } from './table-words.ts';
 
   /** The cell for one general in one round. What is known is drawn as paper, and what isn't as fog. */
@@ -39,8 +40,8 @@
 </script>
 
 {#snippet face()}
-  {#if label !== undefined && !press}<span class="hidden">{label}</span>{/if}
-  <b aria-hidden={label !== undefined && !press}>
+  {#if label !== undefined}<span class="hidden">{label}</span>{/if}
+  <b aria-hidden={label !== undefined}>
     {#if request !== undefined}
       <svg class="envelope" viewBox="-15 -11 30 22" aria-hidden="true">
         <Messenger army={armyOf(request.from)} x={0} y={0} />
@@ -54,15 +55,24 @@
     {/if}
   </b>
   {#if detail !== ''}
-    <small class={['brief', { blow: isBlow }]} aria-hidden={!press}>{brief}</small>
     <small class={['full', { blow: isBlow }]}>{detail}</small>
+    <small class={['brief', { blow: isBlow }]} aria-hidden="true">{brief}</small>
   {/if}
   {#if isLink}<span class="hidden">{m.cell_link()}</span>{/if}
 {/snippet}
 
 {#if press}
-  <button class={look} type="button" aria-pressed={press.pressed} onclick={press.onpress}>
-    {@render face()}<span class="hidden">: {press.label}</span>
+  <button
+    class={look}
+    type="button"
+    aria-label={labelInName(
+      [press.title ?? title, arrivals > 1 ? `×${arrivals}` : '', detail],
+      detail === '' ? press.label : `${press.label} (${detail})`,
+    )}
+    aria-pressed={press.pressed}
+    onclick={press.onpress}
+  >
+    {@render face()}
   </button>
 {:else}
   {#key `${state} ${arrivals}`}

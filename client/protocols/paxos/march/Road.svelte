@@ -1,5 +1,6 @@
 <script lang="ts">
   import { pressedKey } from '#client/platform/browser/keyboard.ts';
+  import { labelInName } from '#client/ui/words/label-in-name.ts';
   import { m } from '#messages';
   import Fort from './Fort.svelte';
   import { SOLDIER_PATH, type FortTile } from './tiles.ts';
@@ -54,9 +55,18 @@
     buttons[next]?.focus();
   }
 
-  function stateWords({ label: what, star }: FortTile, i: number): string {
+  function spoken({ name, label: what, star }: FortTile, i: number): string {
     const prize = star && (star === 'won' ? m.march_road_star_won() : m.march_road_star());
-    return [what, prize, i === run && m.march_gap()].filter(Boolean).join(', ');
+    return m.march_at({ fort: name, what: [what, prize, i === run && m.march_gap()].filter(Boolean).join(', ') });
+  }
+
+  const noteOf = ({ icon, note }: FortTile): string =>
+    icon === 'slip' ? m.march_tile_letters({ count: Number(note) }) : note;
+
+  /** The count of waiting letters and a signal are drawn above the fort's name, so they come first. */
+  function buttonName(tile: FortTile, i: number): string {
+    const name = labelInName([tile.name, terse ? '' : noteOf(tile)], spoken(tile, i));
+    return [tile.icon === 'slip' && tile.note, tile.speech, name].filter(Boolean).join(' ');
   }
 </script>
 
@@ -81,9 +91,7 @@
   </span>
   <b>{tile.name}</b>
   {#if !terse}
-    <small class="one-line" data-cuts>
-      {tile.icon === 'slip' ? m.march_tile_letters({ count: Number(tile.note) }) : tile.note}
-    </small>
+    <small class="one-line" data-cuts>{noteOf(tile)}</small>
   {/if}
 {/snippet}
 
@@ -100,6 +108,7 @@
           class={[classes, 'bare-button']}
           type="button"
           data-fort={i + 1}
+          aria-label={buttonName(tile, i)}
           aria-pressed={opens ? undefined : selected === i + 1}
           aria-keyshortcuts={keyed ? String.fromCodePoint(65 + i) : undefined}
           tabindex={(selected ?? 1) === i + 1 ? 0 : -1}
@@ -107,12 +116,10 @@
           onclick={() => onselect(i + 1)}
           onkeydown={(event) => step(event, i)}
         >
-          {@render face(tile, i)}<span class="hidden">: {stateWords(tile, i)}</span>
+          {@render face(tile, i)}
         </button>
       {:else}
-        <div class={classes} role="img" aria-label={m.march_at({ fort: tile.name, what: stateWords(tile, i) })}>
-          {@render face(tile, i)}
-        </div>
+        <div class={classes} role="img" aria-label={spoken(tile, i)}>{@render face(tile, i)}</div>
       {/if}
     {/each}
   </div>

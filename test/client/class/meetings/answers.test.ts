@@ -112,7 +112,7 @@ test('the ticket shows only progress until the instructor asks for the answers',
   await showTicket();
   expect([cellsOf('Ada'), cellsOf('Di'), cellsOf('Ed')]).toEqual([
     ['answered', 'answered', 'answered'],
-    ['answered', 'working on it'],
+    ['answered', 'offline working on it'],
     [],
   ]);
   expect(rowOf('Di').textContent).toContain('offline');

@@ -328,8 +328,8 @@ test('a hidden bar still handles a clicker’s keys, and appears only while it o
   expect(screen.queryByRole('region')).toBeNull();
 });
 
-test('“Your notes” opens the full speaker notes of the current slide', async () => {
+test('“Notes” opens the full speaker notes of the current slide', async () => {
   barAt({ at: 1, slide: SLIDES.indexOf('failure') });
-  await click('Your notes');
+  await click(/^Notes/);
   expect(screen.getByRole('group', { name: 'Your notes' }).textContent).toMatch(/why a later officer can’t change/);
 });

@@ -38,7 +38,7 @@ test('the notes follow the slide, and any slide is one press away', async () => 
 test('the agenda’s bar has a line of the notes only while the step’s page doesn’t show them', async () => {
   const view = viewAt(1);
   render(AgendaBar, { model: fakeModel(view).model, view });
-  const line = () => screen.getByRole('button', { name: 'Your notes' }).querySelector('[data-cuts]').textContent;
+  const line = () => screen.getByRole('button', { name: /^Notes/ }).querySelector('[data-cuts]').textContent;
   await expect.poll(line).not.toBe('');
   const said = line();
   teachAt(1);
@@ -65,7 +65,7 @@ test('the Multi-Paxos agenda starts the march at night 4, and has its own questi
   cleanup();
   const playing = viewAt(2, 0, steps);
   render(AgendaBar, { model: fakeModel(playing).model, view: playing });
-  await fireEvent.click(screen.getByRole('button', { name: 'Your notes' }));
+  await fireEvent.click(screen.getByRole('button', { name: /^Notes/ }));
   await screen.findByText(/when a leader may skip phase 1/);
 });
 

@@ -1,4 +1,5 @@
 /** Every question lists what its seat has seen, and its options are stamps. */
+import { screen } from '@testing-library/svelte';
 import { cleanup, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import QuestionCard from '#client/learning/questions/QuestionCard.svelte';
@@ -57,9 +58,10 @@ test('a general’s question shows the open letter, and each option as a button 
   expect(all('.papers article').map(textOf)).toEqual([expect.stringContaining(`accept #${n}: attack at ${value}?`)]);
   expect(all('.stamp .words b').map(textOf).toSorted()).toEqual(['Accept', 'Accept', 'Refuse', 'Refuse']);
   expect(all('.stamp dl')).toHaveLength(4);
-  expect(all('.stamp').map((stamp) => stamp.getAttribute('aria-label'))).toContainEqual(
-    `Notebook: promised #${question.position.notebook.promised}, accepted #${n}\u00a0${value}. Accept`,
+  const name = new RegExp(
+    `^Accept Notebook.* promised #${question.position.notebook.promised} accepted .*#${n}\\s${value}$`,
   );
+  expect(screen.getByRole('button', { name })).toBeTruthy();
 });
 
 test('a raid is listed in the question’s history, and the letters before it are struck out', () => {

@@ -1,4 +1,5 @@
 /** Formulas and pictures in an instructor's text. */
+import { within } from '@testing-library/svelte';
 import { cleanup, render } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import OwnResults from '#client/class/marks/results/OwnResults.svelte';
@@ -127,7 +128,7 @@ const card = (rich: boolean) => {
 test('a rich question has formulas and pictures in its text, options and explanation', async () => {
   const page = card(true);
   expect(await formulasIn(page, 4)).toEqual(['q', 'o', 'o', 'e']);
-  expect(page.querySelector('button[aria-label="C Sets"] img')?.src).toContain(ID);
+  expect(within(page).getByRole('button', { name: 'C Sets' }).querySelector('img').src).toContain(ID);
   expect(page.textContent).toContain('> 3');
 });
 

@@ -67,7 +67,7 @@ const progress = () => screen.getByRole('navigation', { name: 'Retry my mistakes
 test('a wrong move is blocked with its reason, and a right one is shown and stored as solved', async () => {
   await retry(GENERAL);
   expect(line()).toBe('Eve asks for your promise');
-  await tap('Write down #2 as promised', 'Promise');
+  await tap('Write #2 as promised', 'Promise');
   expect(screen.getByRole('alert').textContent).toContain(m.remark_G1({ promised: 5 }));
   expect(Object.keys(localStorage).sort()).toEqual(['language', 'terms']);
   await tap('Refuse');

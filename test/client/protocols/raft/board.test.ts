@@ -1,5 +1,5 @@
 /** Raft's board, on positions that the puzzles' model can't reach. */
-import { fireEvent } from '@testing-library/svelte';
+import { fireEvent, within } from '@testing-library/svelte';
 import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { layOutMap, foldLetters, firstDivergentStep, stepsShown } from '#client/protocols/raft/board/layout.ts';
@@ -92,7 +92,7 @@ test('a server’s collapsed pile of letters can be paged through in its own lan
   for (const name of ['1 idle', 'Back']) await press(name);
   expect(lane(0)).toEqual([]);
   for (const name of ['4 idle', '1 idle']) await press(name);
-  await press(/Vote\?/);
+  await fireEvent.click(within(document.querySelector('[data-server="0"]')).getByRole('button', { name: /Vote\?/ }));
   expect(onmove.mock.calls).toEqual([['old']]);
 });
 

@@ -155,7 +155,7 @@ test('Figure 8 shows an old entry’s term, the loss of a committed entry, and w
   const puzzle = model.puzzle('figure-8');
   const after = (ids) => PuzzleAttack.after(kit, puzzle, `vAB3 aAB3-1 ${ids}`.split(' ')).positions;
   await playOnBoard(puzzle, ['vAB3']);
-  expect(control('aAB3-1').textContent).toMatch(/A, term 3\s+term 1\s+Mill\s+step 1/);
+  expect(control('aAB3-1').textContent).toMatch(/3\s+term 1\s+Mill\s+step 1/);
   expect(kit.turnWords(puzzle, after('tC vCB4 aCB4-1'))).toContain('B’s log loses Mill.');
   expect(kit.lossWords(puzzle, after('oA aAB3-2'))).toContain('A majority hold Pass');
   expect(kit.lossWords(puzzle, PuzzleAttack.after(kit, puzzle, ['aCB2-1']).positions)).toContain(
@@ -165,19 +165,19 @@ test('Figure 8 shows an old entry’s term, the loss of a committed entry, and w
 
 test('a vote request shows where the candidate’s log ends, once voters look at it', async () => {
   await playOnBoard(model.puzzle('longest-log'), ['tA']);
-  expect(control('vAB3').textContent).toMatch(/A, term 3\s+last step 2\s+term 1/);
-  expect(control('vAB3').getAttribute('aria-label')).toContain('a log that ends at step 2 in term 1');
+  expect(control('vAB3').textContent).toMatch(/3\s+last step 2\s+term 1/);
+  expect(control('vAB3').textContent).toContain('a log that ends at step 2 in term 1');
   await playOnBoard(model.puzzle('two-leaders'), ['tA']);
   expect(control('vAB1').outerHTML).not.toContain('log');
   await playOnBoard(attackChallenge(RAFT), ['tA']);
-  expect(control('vAB1').textContent).toMatch(/A, term 1\s+empty log/);
-  expect(control('vAB1').getAttribute('aria-label')).toContain('an empty log');
+  expect(control('vAB1').textContent).toMatch(/1\s+empty log/);
+  expect(control('vAB1').textContent).toContain('an empty log');
 });
 
 test('an append labels the term of its entry, and of the one before', async () => {
   await playOnBoard(model.puzzle('late-copy'), []);
   expect(control('aAC1-2').textContent).toMatch(/after\s+term 1\s+term 1\s+Ford\s+step 2/);
-  expect(control('aAC1-2').getAttribute('aria-label')).toContain('follows an entry from term 1');
+  expect(control('aAC1-2').textContent).toContain('follows an entry from term 1');
 });
 
 test('the board and the caption both say that a stale leader stays in office only because a refusal is captured', async () => {

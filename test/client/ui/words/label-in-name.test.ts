@@ -4,6 +4,7 @@ import { labelInName } from '#client/ui/words/label-in-name.ts';
 test.each([
   [['Prepare', '#2'], 'Deliver prepare #2 to general 1', 'Deliver prepare #2 to general 1'],
   [['accept', '09:00'], 'Deliver accept #2 for 09:00', 'accept 09:00: Deliver accept #2 for 09:00'],
+  [['Propose 06:00', 'yours'], 'Propose 06:00', 'Propose 06:00 yours'],
   [['#1'], 'Ask with #12', '#1: Ask with #12'],
   [['突袭'], '突袭将军 1', '突袭: 突袭将军 1'],
   [['', undefined, '★'], 'Best move', 'Best move'],

@@ -13,7 +13,7 @@ afterEach(() => {
   progress.clear();
 });
 
-const write = (n: number) => `Write down #${n} as promised`;
+const write = (n: number) => `Write #${n} as promised`;
 const asked = (level: string) => paxos('A2', { level }).by('P1', prepare(1)).wait();
 
 describe('a warning', () => {

@@ -46,8 +46,8 @@ function paxosTaps(move, { received, notebook, header }): readonly (string | Reg
     default: {
       const { letter } = received.get(move.re);
       if (move.reply.kind === 'reject') return ['Refuse'];
-      const raise = letter.n > notebook.promised ? [`Write down #${letter.n} as promised`] : [];
-      if (letter.kind === 'accept') return [...raise, `Write down ${pair(letter)} as accepted`, 'Accept'];
+      const raise = letter.n > notebook.promised ? [`Write #${letter.n} as promised`] : [];
+      if (letter.kind === 'accept') return [...raise, `Write ${pair(letter)} as accepted`, 'Accept'];
       return [...raise, ...(move.reply.accepted === null ? [] : [`Report ${pair(move.reply.accepted)}`]), 'Promise'];
     }
   }

@@ -33,9 +33,9 @@ interface Mistake {
   readonly unblocked?: true;
 }
 
-const write = (n: number) => `Write down #${n} as promised`;
+const write = (n: number) => `Write #${n} as promised`;
 const RESEND = ['More', /^Resend/];
-const VOTE = 'Write down #1 06:00 as accepted';
+const VOTE = 'Write #1 06:00 as accepted';
 
 const asked = (game: SeatedGame) => game.by('P1', prepare(1)).wait();
 const outbid = (game: SeatedGame) => game.by('P2', prepare(2, ['A2'])).answer('A2');

@@ -182,9 +182,9 @@ describe('a lesson’s closing question', () => {
   /** Orders the attack, and skips the film that follows it. */
   async function attacked(): Promise<SoloLesson> {
     const game = await soloLesson('one-general', 'A2');
-    for (const n of [1, 2]) await send(game, `Write down #${n} as promised`, 'Promise');
+    for (const n of [1, 2]) await send(game, `Write #${n} as promised`, 'Promise');
     await send(game, 'Refuse');
-    await send(game, 'Write down #2 07:00 as accepted', 'Accept');
+    await send(game, 'Write #2 07:00 as accepted', 'Accept');
     await send(game, 'Attack at 07:00');
     await expect.poll(options).not.toEqual([]);
     expect(screen.queryByRole('dialog')).toBeNull();

@@ -113,7 +113,7 @@ describe('the officers on the board', () => {
 });
 
 describe('a notebook entry that is selected but not yet sent', () => {
-  const WRITE = 'Write down #1 as promised';
+  const WRITE = 'Write #1 as promised';
 
   test('survives a reload, and can then be sent with the reply', async () => {
     const game = await soloLesson('one-general', 'A2');

@@ -24,7 +24,7 @@ test('a general with nothing to report is prompted to write, then to reply, and 
     .by('P1', prepare(1))
     .wait()
     .sit({ ondawn() {} });
-  expect(await linesThrough('Write down #1 as promised', 'Promise')).toEqual([m.desk_how_write(), m.desk_how_reply()]);
+  expect(await linesThrough('Write #1 as promised', 'Promise')).toEqual([m.desk_how_write(), m.desk_how_reply()]);
   expect([stamps(), game.broken()]).toEqual([[], []]);
 });
 

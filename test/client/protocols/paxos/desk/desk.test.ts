@@ -35,7 +35,7 @@ afterEach(() => {
   localStorage.clear();
 });
 
-const write = (n: number) => `Write down #${n} as promised`;
+const write = (n: number) => `Write #${n} as promised`;
 const promise = (n: number) => [write(n), 'Promise'];
 const pressed = () => screen.queryAllByRole('button', { pressed: true });
 
@@ -63,7 +63,7 @@ describe('a general', () => {
 
   test('deselects a notebook entry with a second tap', async () => {
     const game = await proposedTo(paxos('A2')).sit();
-    await tap(write(1), 'Write down #1 06:00 as accepted', write(1));
+    await tap(write(1), 'Write #1 06:00 as accepted', write(1));
     expect(notebook()).toContain('#1 06:00');
     await tap('Accept');
     expect(game.moves[0].entry).toEqual({ accepted: { n: 1, value: '06:00' } });

@@ -63,7 +63,7 @@ test('a general may answer rival officers out of order, and resend a reply by ho
     /as promised/,
     /as accepted/,
     'Accept',
-    /^Write down #5/,
+    /^Write #5/,
     /^Report #4/,
     'Promise',
     /^Dale/,
@@ -80,7 +80,7 @@ test('a new letter doesn’t take over the screen while a general is resending a
   const { moves, wait } = sit(night, 'A1');
   night.act('P1', { type: 'prepare', fort: 1, n: 4, to: ['A1'] });
   await wait(2000);
-  await tap(/^Write down #4/, /^Report/, 'Promise', /^Ash/);
+  await tap(/^Write #4/, /^Report/, 'Promise', /^Ash/);
   night.act('P2', { type: 'prepare', fort: 2, n: 5, to: ['A1'] });
   await wait(2000);
   await tap(/^Resend/);
@@ -132,7 +132,7 @@ test('every waiting letter is shown or counted, and tapping a fort on the road o
   expect([letters().length, piled(), canTap(/^Ash: prepare/)]).toEqual([6, 6, false]);
   await tap(/^Ash/);
   expect(prompt()).toMatch(/^Ash/);
-  await tap(/^Citadel: prepare #4/, /^Write down/, 'Promise');
+  await tap(/^Citadel: prepare #4/, /^Write #/, 'Promise');
   expect(letters().length + piled()).toBe(11);
   await expect.poll(() => canTap(/^Ash: prepare #4/)).toBe(true);
 });
@@ -192,9 +192,9 @@ test('after a new general’s first fort, the referee still stops their first pr
   }
   night.act('P2', { type: 'prepare', fort: 1, n: 5, to: ['A1'] });
   await wait(2000);
-  await tap(/^Ash: prepare #5/, /^Write down #5/, /^Report/, 'Promise');
+  await tap(/^Ash: prepare #5/, /^Write #5/, /^Report/, 'Promise');
   expect(moves).toEqual([]);
-  expect(screen.getByRole('button', { name: /^Write down #5/ }).getAttribute('aria-pressed')).toBe('false');
+  expect(screen.getByRole('button', { name: /^Write #5/ }).getAttribute('aria-pressed')).toBe('false');
 });
 
 test('the referee checks a night’s first accept that raises the promise, even for a general who isn’t new', async () => {
@@ -250,7 +250,7 @@ test('answering a prepare for many forts takes one number and a report each, and
   const { moves, wait } = sit(night, 'A1');
   night.act('P1', { type: 'long-prepare', forts: [1, 2, 3], n: 4, to: ['A1'] });
   await wait(2000);
-  await tap(/^Write down #4/, /^Ash: Report/, 'Promise');
+  await tap(/^Write #4/, /^Ash: Report/, 'Promise');
   expect([moves, warning()]).toEqual([[], expect.stringMatching(/Birch ·\s+You accepted #\d/)]);
   await tap(/^Birch: Report/, 'Promise');
   expect(moves[0].answers.map(({ reply }) => reply.kind)).toEqual(['promise', 'promise', 'reject']);
@@ -343,7 +343,7 @@ test('if a fort is taken while a general is replying about it, the next letter d
     night.act('P1', { type: 'prepare', fort, n: 4, to: fort === 1 ? ['A1', 'A2', 'A3'] : ['A3'] });
     await wait(2000);
   }
-  await tap(/^Write down/);
+  await tap(/^Write #/);
   while (night.views.A3.pages[0].order === null) {
     night.dutifully('A1', 'A2', 'P1');
     await wait(1000);

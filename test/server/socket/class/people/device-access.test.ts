@@ -116,7 +116,7 @@ function table({ code, token, room, sheet, attempt, pin }) {
     ['worksheet', { code, ...HOMEWORK_1, token }, NONE],
     ['attemptEvidence', { code, token }, NONE],
     ['offerPin', { code, token }, IN],
-    ['pinStatus', { code, token, pin: '00000000' }, ALL],
+    ['pinStatus', { code, token, pin: '00000000' }, ALL.filter((kind) => kind !== 'signedOut' && kind !== 'stranger')],
     ['beginWorksheet', { code, ...HOMEWORK_1, as, token: sheet }, [...IN, 'unansweredLink']],
     ['worksheet', { code, ...HOMEWORK_1, token: sheet, command: { type: 'pose' } }, [...IN, 'unansweredLink']],
     ['attempt', { code, assignment: 3, as, role: 'P1', token: attempt }, [...IN, 'unansweredLink']],
