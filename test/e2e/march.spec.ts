@@ -83,7 +83,7 @@ test('a guest plays two nights of the march, in both roles, through a reload and
   await guest.atTable('P2');
   const generals = friends.slice(0, 3);
   const replies = (kind) => guest.cards(kind);
-  await guest.press(page.getByRole('button', { name: /Write to general/, pressed: false }));
+  await guest.press(page.getByRole('button', { name: /Write to/, pressed: false }));
   await guest.move(guest.button('Ask with #5'));
   await playUntil(generals, async () => (await replies(/^promise/).count()) === 3);
   await expect(page.getByRole('log', { name: 'News' })).toContainText('Birch: promise #5');

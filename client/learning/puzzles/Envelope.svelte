@@ -42,7 +42,8 @@
     position: relative;
     display: grid;
     width: max-content;
-    min-width: 5.5em;
+    /* Five letters lie side by side on the narrowest screen. */
+    min-width: min(5.5em, 19vw);
     font-size: var(--size);
     white-space: nowrap;
   }

@@ -228,7 +228,7 @@
   }
   .actions :global(.button:not(.square)) {
     flex: 1 1 auto;
-    padding: 0 var(--s-2);
+    padding: 0 var(--s-1);
     line-height: 1.15;
   }
   .actions > :global(.button.primary) {

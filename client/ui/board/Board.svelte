@@ -181,7 +181,7 @@
     position: relative;
     display: grid;
     grid-template: auto minmax(var(--valley-height, 4.5rem), 1fr) auto / minmax(
-        calc(var(--camps) * var(--camp-width, 4.25rem)),
+        calc(var(--camps) * var(--camp-width, 4rem)),
         1fr
       );
     height: 100%;

@@ -11,7 +11,7 @@ const plain = (text?: string | null): string => (text ?? '').replaceAll(/\s+/g, 
 /** A control's name, without the visible words that `labelInName` adds to its label. */
 function nameOf(control: Element): string {
   const name = plain(control.getAttribute('aria-label') ?? control.textContent);
-  if (!control.hasAttribute('aria-label')) return name;
+  if (!control.matches('[aria-label]:is(.stamp, .face, .cell)')) return name;
   const face = plain([...control.querySelectorAll('b, small')].map((part) => part.textContent).join(' '));
   if (name === face) return plain(control.querySelector('b').textContent);
   return name.startsWith(`${face}: `) ? name.slice(face.length + 2) : name;

@@ -18,7 +18,9 @@ export async function overflowing(page: Pick<Page, 'evaluate'>): Promise<readonl
     /** Rounding, and the slant of a letter. */
     const SLACK = 1.5;
     const found: string[] = [];
-    const beyond = document.documentElement.scrollWidth - window.innerWidth;
+    // A phone zooms out to fit a page that is too wide, which widens `innerWidth` too.
+    const { scrollWidth, clientWidth } = document.documentElement;
+    const beyond = scrollWidth - clientWidth;
     if (beyond > 0) found.push(`the page is wider than its window by ${beyond} px`);
 
     const words = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -78,7 +80,7 @@ export async function overflowing(page: Pick<Page, 'evaluate'>): Promise<readonl
         }
         placed ||= ['absolute', 'fixed'].includes(style.position);
       }
-      const isIn = lines.every(({ left, right }) => left >= -SLACK && right <= window.innerWidth + SLACK);
+      const isIn = lines.every(({ left, right }) => left >= -SLACK && right <= clientWidth + SLACK);
       return isIn ? null : 'is beyond the window';
     }
 

@@ -80,7 +80,7 @@
 <style>
   .pin {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) 8.5rem;
+    grid-template-columns: minmax(min-content, 1fr) minmax(0, 8.5rem);
     gap: var(--s-3);
     align-items: center;
     text-align: center;

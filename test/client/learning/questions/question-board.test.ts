@@ -1,5 +1,4 @@
 /** Every question lists what its seat has seen, and its options are stamps. */
-import { screen } from '@testing-library/svelte';
 import { cleanup, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import QuestionCard from '#client/learning/questions/QuestionCard.svelte';

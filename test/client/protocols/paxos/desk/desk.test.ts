@@ -98,7 +98,7 @@ describe('a general', () => {
     const game = await paxos('A2').by('P1', prepare(1)).copy().wait(60_000).sit();
     await tap(...promise(1), 'Letters');
     expect(page()).toContain('from officer 1, arrived twice');
-    await tap('Reply to officer 1: prepare #1', 'Promise');
+    await tap('Reply again: Reply to officer 1: prepare #1', 'Promise');
     expect(game.moves.map(({ entry }) => entry)).toEqual([{ promised: 1 }, {}]);
     expect(canTap('Promise')).toBe(false);
   });

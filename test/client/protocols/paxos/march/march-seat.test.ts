@@ -130,7 +130,7 @@ test('every waiting letter is shown or counted, and tapping a fort on the road o
   const piled = () =>
     screen.queryAllByRole('img', { name: /more waiting/ }).reduce((sum, one) => sum + Number(one.textContent), 0);
   expect([letters().length, piled(), canTap(/^Ash: prepare/)]).toEqual([6, 6, false]);
-  await tap(/^Ash/);
+  await tap(/Ash: 3 letters/);
   expect(prompt()).toMatch(/^Ash/);
   await tap(/^Citadel: prepare #4/, /^Write #/, 'Promise');
   expect(letters().length + piled()).toBe(11);
