@@ -105,7 +105,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
 
   // The decision is written down, but not sent. Asking around doesn't help, and the referee warns against leaving.
   await send(first, 'ask');
-  await second.press(second.button(/^ask, from/));
+  await second.press(second.button(/ask, from/));
   await send(second, 'unsure');
   await expect(first.page.locator('.field').getByText('unsure, from Bo')).toBeAttached();
   await first.press(first.stamp('Write “aborted”'));

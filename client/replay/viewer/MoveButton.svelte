@@ -60,7 +60,7 @@
     {#if brief === null}
       {sentence}{#if isBlamed}<b class="warn">{blameWords()}</b>{/if}
     {:else}
-      <span>{brief}</span> <span class="hidden">{sentence}</span>
+      <span class="hidden">{sentence}</span> <span>{brief}</span>
     {/if}
     {#if line.replaces}<i>{m.move_changed()}</i>{/if}
   </span>

@@ -37,6 +37,12 @@
   /** The detail says what the red army did, unless it names a mistake. */
   const isBlow = $derived(cell.blow !== undefined && broke === undefined);
   const isLetter = $derived(['accepted', 'promised', 'refused'].includes(state) && cell.shutBy === undefined);
+
+  /** A narrow table shows the brief in place of the detail, so the name has both. */
+  function nameOf(action: CellAction): string {
+    const head = [action.title ?? title, arrivals > 1 ? `×${arrivals}` : ''];
+    return labelInName([...head, brief], labelInName([...head, detail], action.label));
+  }
 </script>
 
 {#snippet face()}
@@ -62,16 +68,7 @@
 {/snippet}
 
 {#if press}
-  <button
-    class={look}
-    type="button"
-    aria-label={labelInName(
-      [press.title ?? title, arrivals > 1 ? `×${arrivals}` : '', detail],
-      detail === '' ? press.label : `${press.label} (${detail})`,
-    )}
-    aria-pressed={press.pressed}
-    onclick={press.onpress}
-  >
+  <button class={look} type="button" aria-label={nameOf(press)} aria-pressed={press.pressed} onclick={press.onpress}>
     {@render face()}
   </button>
 {:else}
@@ -240,8 +237,11 @@
   }
   /* A phone's narrow columns have room for the word or the sign, but not for both. */
   @media (max-width: 36rem), (max-height: 500px) {
+    /* Below 360 px, five columns need smaller letters. */
+    :global(.rounds.many) :is(b, .brief) {
+      font-size: min(var(--text-1), 5vw - 5px);
+    }
     :global(.rounds.many) b {
-      font-size: var(--text-1);
       font-weight: 400;
       letter-spacing: -0.04em;
     }
