@@ -5,7 +5,7 @@
 </script>
 
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import type { ComponentProps, Snippet } from 'svelte';
   import { RED_MOVES, type RaidCommand, type RedCommand } from '#shared/engine/game/commands.ts';
   import { isProposer } from '#shared/engine/game/seats.ts';
   import type { RoomView } from '#shared/wire/room-view.ts';
@@ -89,6 +89,12 @@
     else if (left > 0) result = { words: m.red_too_dear, at: traffic.now, isNews: true };
   }
 
+  /** A lesson's budget may be overspent. */
+  function lessonAllowance(most: number, used: number): ComponentProps<typeof Allowance> {
+    const counts = { left: most - used, budget: most };
+    return { ...counts, words: used > most ? m.red_budget_over({ spent: used, budget: most }) : m.red_budget(counts) };
+  }
+
   function choose(next: Order): void {
     order = next;
     result = null;
@@ -140,14 +146,7 @@
     {#if budget !== undefined}
       <Allowance {left} {budget} words={(limit === 'moves' ? m.red_moves : m.red_budget)({ left, budget })} />
     {:else if goal?.kind === 'delay' && goal.budget !== undefined}
-      {const { budget } = $derived(goal)}
-      {const spent = $derived(stopped(goal.for))}
-      {const left = $derived(budget - spent)}
-      <Allowance
-        {left}
-        {budget}
-        words={left < 0 ? m.red_budget_over({ spent, budget }) : m.red_budget({ left, budget })}
-      />
+      <Allowance {...lessonAllowance(goal.budget, stopped(goal.for))} />
     {:else if tally !== undefined}
       <p class="tally bold small">{m.red_count(tally)}</p>
     {/if}

@@ -57,7 +57,7 @@
     {/if}<span class={{ word: icon }}>
       {press?.title ?? title}
     </span>{#if arrivals > 1}
-      ×{arrivals}
+      <wbr />×{arrivals}
     {/if}
   </b>
   {#if detail !== ''}
