@@ -41,7 +41,7 @@
     background: var(--slip);
     box-shadow: 0 0 12px rgb(244 207 124 / 0.45);
     color: var(--ink);
-    font-size: 13px;
+    font-size: var(--text-1);
     text-align: center;
     white-space: nowrap;
   }

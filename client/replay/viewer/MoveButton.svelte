@@ -1,6 +1,7 @@
 <script lang="ts">
   import { letterSentBy } from '#shared/engine/game/events.ts';
   import { m } from '#messages';
+  import { labelInName } from '../../ui/words/label-in-name.ts';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -60,7 +61,7 @@
     {#if brief === null}
       {sentence}{#if isBlamed}<b class="warn">{blameWords()}</b>{/if}
     {:else}
-      <span class="hidden">{sentence}</span> <span>{brief}</span>
+      <span aria-hidden="true">{brief}</span><span class="hidden">{labelInName([brief], sentence)}</span>
     {/if}
     {#if line.replaces}<i>{m.move_changed()}</i>{/if}
   </span>

@@ -20,7 +20,8 @@
 </script>
 
 {#snippet face()}
-  {#if caption !== ''}<small class="muted">{caption}</small>{/if}
+  <!-- A caption may tick, and a name that changes would be read out each time. -->
+  {#if caption !== ''}<small class="muted" aria-hidden={label !== undefined}>{caption}</small>{/if}
   <b>
     {#if icon}<Icon name={icon} />{/if}{title}
   </b>
@@ -32,7 +33,7 @@
     class={['face', look, { hinted, open: isOpen }]}
     type="button"
     data-move={move}
-    aria-label={label && labelInName([caption, title, detail], label)}
+    aria-label={label && labelInName([title, detail], label)}
     aria-pressed={picked}
     aria-current={hinted ? 'step' : undefined}
     onclick={onpress}

@@ -9,10 +9,11 @@ type Name = string | RegExp;
 const plain = (text?: string | null): string => (text ?? '').replaceAll(/\s+/g, ' ').trim();
 
 /** A control's name, without the visible words that `labelInName` adds to its label. */
-function nameOf(control: Element): string {
+export function nameOf(control: Element): string {
   const name = plain(control.getAttribute('aria-label') ?? control.textContent);
-  if (!control.matches('[aria-label]:is(.stamp, .face, .cell)')) return name;
-  const face = plain([...control.querySelectorAll('b, small')].map((part) => part.textContent).join(' '));
+  if (control.matches('.cell')) return name.replace(/^.*: /, '');
+  if (!control.matches('[aria-label]:is(.stamp, .face)')) return name;
+  const face = plain([...control.querySelectorAll('b, small:not(.muted)')].map((part) => part.textContent).join(' '));
   if (name === face) return plain(control.querySelector('b').textContent);
   return name.startsWith(`${face}: `) ? name.slice(face.length + 2) : name;
 }

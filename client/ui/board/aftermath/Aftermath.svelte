@@ -64,7 +64,7 @@
   }
   text {
     fill: var(--slip);
-    font: 700 15px var(--font-display);
+    font: 700 var(--text-2) var(--font-display);
     text-anchor: middle;
   }
   .repelled {

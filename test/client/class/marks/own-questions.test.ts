@@ -100,8 +100,8 @@ test('evidence shows what was asked and answered, with markup as text', async ()
   const evidence = [{ concept: null, outcome: 'wrong', graded: true, misconception: null, source }];
   const { container } = render(EvidenceList, { evidence });
   expect((await screen.findByText('n')).tagName).toBe('CODE');
-  expect(screen.getByLabelText(`A ${markup} (your answer)`)).toBeTruthy();
-  expect(screen.getByLabelText('B no (right answer)')).toBeTruthy();
+  expect(screen.getByRole('button', { name: `A ${markup} (your answer)` })).toBeTruthy();
+  expect(screen.getByRole('button', { name: 'B no (right answer)' })).toBeTruthy();
   expect(container.querySelector('img')).toBeNull();
 });
 

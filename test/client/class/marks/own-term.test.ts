@@ -188,7 +188,7 @@ test('a student sees each concept that they have met, the worst first, with what
   const mistake = region.getByRole<HTMLDetailsElement>('group');
   mistake.open = true;
   await fireEvent(mistake, new Event('toggle'));
-  expect(await region.findByLabelText(/\(your answer\)/)).toBeTruthy();
+  expect(await region.findByRole('button', { name: /\(your answer\)/ })).toBeTruthy();
 });
 
 test('one press practises a concept, in unfinished homework if there is some', async () => {

@@ -244,7 +244,7 @@ test('of several protocols, the latest has the columns and decides the order, un
   };
   await openStudents({ standings });
   expect([headings().slice(0, -3), listedNames()[0]]).toEqual([[conceptWords('doubt'), 'Other'], 'Bob Lee']);
-  expect(wordsOf(button(/^Ann Ray, Promising and Picking the time: needs work/))).toBe('2');
+  expect(wordsOf(button(/^2: Ann Ray, Promising and Picking the time: needs work/))).toBe('2');
   expect(totals().slice(0, 2)).toEqual(['1', '1']);
   await fireEvent.click(screen.getByRole('radio', { name: 'Paxos' }));
   expect([headings().slice(0, -3), listedNames()[0]]).toEqual([['Promising', 'Picking the time', 'Other'], 'Ann Ray']);

@@ -76,7 +76,7 @@ describe('the panel between a campaign’s nights', () => {
     (protocol, goal) => {
       afterNight(1, 'Bo', { next: 'red' }, { protocol });
       const panel = screen.getByRole('region', { name: 'Before the next night' }).textContent;
-      expect(panel).toContain(`${goal} You can capture only a few messengers`);
+      expect(panel).toContain(`${goal} You can capture only a few letters`);
       expect(panel).not.toContain(nightBriefing(castOf({ protocol }), 2));
       expect(panel).not.toContain('The referee is leaving');
     },

@@ -12,7 +12,7 @@ import { adviceForOfficer } from '#shared/protocols/paxos/play/help.ts';
 import { nextMove as commitMove } from '#shared/protocols/two-phase-commit/help.ts';
 import { Night } from '../../../support/march.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
-import { settled, tap } from '../../support/desk.ts';
+import { nameOf, settled, tap } from '../../support/desk.ts';
 import { sit } from '../../support/march-seat.ts';
 import { battle, paxos, twoPhaseCommit } from '../../support/seated-game.ts';
 
@@ -44,9 +44,7 @@ function placeOf(control) {
 function meaningOf(control) {
   const name =
     control.dataset.fort ??
-    control.getAttribute('aria-label') ??
-    control.querySelector('b')?.textContent ??
-    control.textContent;
+    (control.hasAttribute('aria-label') ? nameOf(control) : (control.querySelector('b') ?? control).textContent);
   if (control.dataset.fort || control.closest('.queues')) return name;
   const fort = document.querySelector('[data-fort][aria-pressed=true]')?.dataset.fort;
   // A token names what it writes, and no stamp answers an announcement.

@@ -58,7 +58,7 @@ test('a general’s question shows the open letter, and each option as a button 
   expect(all('.stamp .words b').map(textOf).toSorted()).toEqual(['Accept', 'Accept', 'Refuse', 'Refuse']);
   expect(all('.stamp dl')).toHaveLength(4);
   const name = new RegExp(
-    `^Accept Notebook.* promised #${question.position.notebook.promised} accepted .*#${n}\\s${value}$`,
+    `^Accept Your notebook.* promised #${question.position.notebook.promised} accepted .*#${n}\\s${value}$`,
   );
   expect(screen.getByRole('button', { name })).toBeTruthy();
 });

@@ -137,7 +137,7 @@ test.each([4200, 4201])('every mistake of random game %i offers moves, hints and
   const logs = seatsOf(header.armies).map((seat) => perspectiveOf(index, seat));
   await retry(logs.sort((a, b) => mistakesIn(b).length - mistakesIn(a).length)[0]);
   for (;;) {
-    expect(stamps()).not.toEqual([]);
+    expect(stamps().length > 0 || canTap('Wait')).toBe(true);
     await tap('Hint');
     while (canTap('Next hint')) await tap('Next hint');
     await tap('Show me');

@@ -154,7 +154,7 @@ test('the news of a raid stays beside the first letter after it', async () => {
 test('a lesson’s praise stays when the next letter comes, and when the story goes on', async () => {
   const { wait } = await soloLesson('one-general', 'A2');
   for (const n of [1, 2]) {
-    await tap(`Write down #${n} as promised`, 'Promise');
+    await tap(`Write #${n} as promised`, 'Promise');
     await wait();
   }
   await tap('Refuse');
