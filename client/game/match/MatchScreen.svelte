@@ -6,19 +6,24 @@
   import ResultHeader from '../dawn/ResultHeader.svelte';
   import type { RoomProps } from '../model/room-model.svelte.ts';
   import BestMoment from './BestMoment.svelte';
-  import { ladderHeadline, lastTurnWords, nameIn } from '../model/match-words.ts';
+  import { hasWinner, ladderHeadline, lastTurnWords, nameIn } from '../model/match-words.ts';
   import MatchLadder from './MatchLadder.svelte';
+  import WinnersBanner from './WinnersBanner.svelte';
 
   /** The ladder between two turns. After the last, it also has the best guesser and the best moment. */
   let { model, view, match, children }: RoomProps & { match: MatchView; children: Snippet } = $props();
 
   const note = $derived(lastTurnWords(view, match));
   const { guessers, isOver, ladder } = $derived(match);
+  const winners = $derived(ladder.filter(({ place }) => place === 1).map(({ member }) => nameIn(view, member)));
 </script>
 
 <section class="match">
   <div class="head"><ResultHeader headline={ladderHeadline(view, match)} /></div>
-  <div class="ladder"><MatchLadder {view} {match} /></div>
+  <div class="ladder">
+    {#if hasWinner(match)}<WinnersBanner names={listed(winners)} />{/if}
+    <MatchLadder {view} {match} />
+  </div>
   <div class="rest stack-2 one-column">
     {#if note !== ''}<p class="small breaks">{note}</p>{/if}
     {#if isOver && guessers !== null}
@@ -48,6 +53,7 @@
   .ladder {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
+    gap: var(--s-1);
   }
   @media (min-width: 62rem) {
     .match {

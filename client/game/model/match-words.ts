@@ -26,9 +26,8 @@ export function turnHeadline(view: RoomView, turn: Turn): Headline | null {
   const time = timeWords(seconds);
   if (commander !== view.you.member)
     return { words: m.match_held_you({ name: nameIn(view, commander), time }), won: null };
-  const leads =
-    view.versus?.match?.ladder.some(({ member, place: rank }) => member === commander && rank === 1) === true;
-  return { words: m.match_held_them({ time }), won: leads ? true : null };
+  // The picture beside it shows who won the battle, and a good time may still end in the red army's defeat.
+  return { words: m.match_held_them({ time }), won: view.versus?.winner === 'red' ? true : null };
 }
 
 /** A match has a winner only if there was somebody to beat. */

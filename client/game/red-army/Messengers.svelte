@@ -41,11 +41,13 @@
   /** A letter's size, and how much larger its spot is, in pixels. It walks that far. */
   const LETTERS = {
     sealed: { width: 60, height: 42 },
-    named: { width: 84, height: 56 },
+    named: { width: 72, height: 52 },
+    large: { width: 84, height: 56 },
     open: { width: 100, height: 54 },
   };
   const SLACK = { tight: { width: 6, height: 20 }, roomy: { width: 44, height: 40 } };
-  /** The smallest valley that has room for names on sealed letters, and for longer walks. */
+  /** The smallest valley that has room for names on sealed letters, and the smallest for large ones with longer walks. */
+  const NAMED = { width: 350, height: 280 };
   const ROOMY = { width: 800, height: 400 };
   /** For how long a delivery and a capture are shown, in milliseconds. */
   const END_MS = { delivery: 700, capture: 2400 };
@@ -58,8 +60,9 @@
 
   const layout = $derived({ far, near, cleared: true, width: width || 390, height: height || 240 });
   const isRoomy = $derived(width >= ROOMY.width && height >= ROOMY.height);
+  const isNamed = $derived(width >= NAMED.width && height >= NAMED.height);
   const slack = $derived(isRoomy ? SLACK.roomy : SLACK.tight);
-  const letter = $derived(LETTERS[isOpen ? 'open' : isRoomy ? 'named' : 'sealed']);
+  const letter = $derived(LETTERS[isOpen ? 'open' : isRoomy ? 'large' : isNamed ? 'named' : 'sealed']);
   const room = $derived({ width: letter.width + slack.width, height: letter.height + slack.height });
 
   const { scale, figures } = $derived.by(() => {
@@ -134,7 +137,7 @@
   {#each figures.filter(({ end }) => end) as figure (figure.messenger.key)}
     <div class={['spot', figure.end?.isCaptured ? 'captured' : 'delivered']} style={styleOf(figure)} aria-hidden="true">
       {#if figure.end?.isCaptured}<Icon name="close" />{/if}
-      <span class="letter"><Envelope messenger={figure.messenger} isNamed={isRoomy} /></span>
+      <span class="letter"><Envelope messenger={figure.messenger} {isNamed} /></span>
     </div>
   {/each}
   <div aria-live={picked === null ? 'polite' : 'off'}>
@@ -147,7 +150,7 @@
         onclick={(event) => onpick(messenger, event)}
       >
         <span class="hidden">{label(messenger)}</span>
-        <span class="letter"><Envelope {messenger} isNamed={isRoomy} /></span>
+        <span class="letter"><Envelope {messenger} {isNamed} /></span>
       </button>
     {/each}
   </div>

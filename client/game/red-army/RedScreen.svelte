@@ -156,7 +156,12 @@
     {#if ORDERS[limit].length > 1}
       <div class="orders line-1" role="group" aria-label={m.red_weapon()}>
         {#each ORDERS[limit] as one (one)}
-          <Stamp {...stampOf(one, limit)} pressed={order === one} onpress={() => choose(one)} />
+          <Stamp
+            {...stampOf(one, limit)}
+            pressed={order === one && left > 0}
+            disabled={left <= 0}
+            onpress={() => choose(one)}
+          />
         {/each}
       </div>
     {/if}

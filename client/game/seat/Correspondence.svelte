@@ -50,7 +50,7 @@
     {#each slips as slip (slip.letter.id)}
       {const { letter, others, stranger, arrivals } = $derived(slip)}
       {const open = $derived(arrivals > 0 ? opener?.(letter) : undefined)}
-      {const name = $derived(stranger ?? (others.length === 1 ? others.map(cast.player)[0] : null))}
+      {const name = $derived(stranger ?? (others.length === 1 ? others.map(cast.label)[0] : null))}
       <li class={[arrivals > 0 ? 'received' : 'sent', { copied: arrivals > 1 }]}>
         {#if open}
           <button class="sheet" type="button" title={m.history_answer()} onclick={open}>

@@ -55,7 +55,7 @@
           <svg viewBox="0 0 20 20"><path d="M3 2.5h14v8c0 4-4 6.5-7 8c-3-1.5-7-4-7-8z" /></svg>
         {/each}
       </span>
-      {m.desk_majority()}
+      {m.desk_majority({ quorum })}
     </span>
   {/if}
 </span>
@@ -107,11 +107,10 @@
     margin-left: auto;
     color: var(--ink-2);
   }
+  /* They are solid, because empty ones would look like a gauge that never fills. */
   .needed svg {
-    width: 1.5em;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 1.25;
+    width: 1.25em;
+    fill: currentColor;
   }
   @media (prefers-reduced-motion: no-preference) {
     .slip {

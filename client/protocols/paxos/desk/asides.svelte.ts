@@ -99,17 +99,17 @@ export class LocalDeskActions {
     if (isFolded && steps.includes('ask') && (this.#isUnfolded || shown?.type === 'prepare'))
       return [...numbers, { key: 'back', title: m.desk_fold_numbers(), onpress: () => this.#unfold(false) }];
     const again = { key: 'again', title: m.desk_ask_again(), onpress: () => this.#unfold(true) };
-    return [
-      ...steps.flatMap((step) => (step === 'ask' && isFolded ? again : stepOffers(prompt, step, shown, sender))),
-      ...this.#waitOffers(),
-    ];
+    const moves = steps.flatMap((step) =>
+      step === 'ask' && isFolded ? again : stepOffers(prompt, step, shown, sender),
+    );
+    return [...moves, ...this.#waitOffers(moves)];
   }
 
-  /** In a retry, waiting is an answer, which is judged like any other. */
-  #waitOffers(): readonly Offer[] {
+  /** In a retry, waiting is an answer, which is judged like any other. Without a move to make, the officer is waiting already. */
+  #waitOffers(moves: readonly Offer[]): readonly Offer[] {
     const prompt = this.#prompt();
     if (prompt.retry) return prompt.retry.wait ? [waitOffer(prompt.retry.wait)] : [];
-    const isWaiting = this.#waitingAt === this.#moment;
+    const isWaiting = this.#waitingAt === this.#moment || moves.every(({ disabled }) => disabled);
     return isInRound(prompt) ? [waitOffer(() => (this.#waitingAt = isWaiting ? null : this.#moment), isWaiting)] : [];
   }
 

@@ -37,7 +37,8 @@ export function orderOffers(
 
 /** An officer's choice to do nothing yet. It looks like any move, and sends nothing, so nobody has to press it. */
 export function waitOffer(onpress: () => void, pressed?: boolean): Offer {
-  return { key: 'wait', title: m.desk_wait_button(), ...(pressed !== undefined && { pressed }), onpress };
+  const title = pressed === true ? m.desk_waiting() : m.desk_wait_button();
+  return { key: 'wait', title, ...(pressed !== undefined && { pressed }), onpress };
 }
 
 export function dawnOffers({ view, offersDawn }: DeskPrompt, callDawn: (done: boolean) => void): readonly Offer[] {

@@ -23,7 +23,8 @@ const ANSWERS = [
 
 /** The comment on any answer, if a letter has settled the quiz since it was posed. */
 function settledComment(view: PlayerView, posed: Pair): (() => string) | undefined {
-  if (view.knowledge.told.size > 0) return m.desk_quiz_told;
+  const [value] = view.knowledge.told.keys();
+  if (value !== undefined) return () => m.desk_quiz_told({ value });
   return isOvertaken(view, posed) ? m.desk_quiz_overtaken : undefined;
 }
 

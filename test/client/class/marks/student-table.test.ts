@@ -248,7 +248,7 @@ test('of several protocols, the latest has the columns and decides the order, un
   expect(totals().slice(0, 2)).toEqual(['1', '1']);
   await fireEvent.click(screen.getByRole('radio', { name: 'Paxos' }));
   expect([headings().slice(0, -3), listedNames()[0]]).toEqual([['Promising', 'Picking the time', 'Other'], 'Ann Ray']);
-  button(`Bob Lee, ${conceptWords('doubt')}: needs work`);
+  button(`1: Bob Lee, ${conceptWords('doubt')}: needs work`);
 });
 
 test('the table is one tab stop, in which the arrow keys reach every student and concept', async () => {

@@ -42,6 +42,7 @@ function placeOf(control) {
 }
 
 function meaningOf(control) {
+  if (control.dataset.move === 'wait') return 'Wait';
   const name =
     control.dataset.fort ??
     (control.hasAttribute('aria-label') ? nameOf(control) : (control.querySelector('b') ?? control).textContent);

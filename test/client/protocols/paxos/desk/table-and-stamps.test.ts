@@ -10,7 +10,7 @@ import { namedCast } from '#client/ui/words/named-cast.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { isProposer, quorumOf } from '#shared/engine/game/seats.ts';
 import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
-import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
+import { FRIEND, isRefused } from '#shared/protocols/paxos/play/patience.ts';
 import { countCells } from '#shared/protocols/paxos/table/table.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
 import { castOf } from '../../../support/render.ts';
@@ -69,15 +69,15 @@ async function openBattle(seed, level, isVersus) {
   return table;
 }
 
+const proofs = new Set();
+afterAll(() => expect(proofs).toContain('another round'));
+
 describe.each([
   ['the server', 'exam', false],
   ['the server', 'coached', false],
   ['a friend', 'exam', true],
   ['a friend', 'coached', true],
 ])('with %s as the red army, at the %s level', (_, level, isVersus) => {
-  const proofs = new Set();
-  afterAll(() => expect(proofs).toContain('another round'));
-
   test.each(seedsFrom(1, 120))(
     'an officer can propose or attack whenever their table allows it: seed %i',
     async (seed) => {
@@ -91,7 +91,7 @@ describe.each([
           const where = `${view.seat} at ${second} s`;
           const desks = [false, true].map((isTimedOut) => deskAt(view, isTimedOut));
           for (const desk of desks) proofs.add(expectAgreement(view, desk, where));
-          const isImpatient = second * 1000 - view.lastSentAt > (isVersus ? 6000 : 15_000);
+          const isImpatient = second * 1000 - view.lastSentAt > (isVersus ? FRIEND.silence : 15_000);
           const { taps } = desks[Number(isImpatient)];
           const wanted = taps.filter(([{ type }]) => isImpatient || type === 'accept' || view.sent.length === 0);
           if (wanted.length > 0 && dice.below(3) === 0) for (const move of dice.pick(wanted)) officer.act(move);

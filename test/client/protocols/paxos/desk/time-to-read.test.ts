@@ -62,7 +62,7 @@ describe('the quiz on whether the accepted time is chosen', () => {
   });
 
   test.each([
-    ['an announcement', announce, 'Attack at 06:00', m.desk_quiz_told],
+    ['an announcement', announce, 'Attack at 06:00', () => m.desk_quiz_told({ value: '06:00' })],
     ['a later proposal', (game) => game.by('P2', accept(2, '07:00')), 'Refuse', m.desk_quiz_overtaken],
   ])('outlasts %s, after which it no longer says that the general can’t know', async (_, send, stamp, comment) => {
     const game = await chosen(battle('A2')).sit();

@@ -43,7 +43,7 @@ function expectFairDesk() {
   expect(prompt()).not.toMatch(/\bwait|let (them|the other)/i);
   expect(new Set(choices().map(lookOf)).size).toBeLessThanOrEqual(1);
   const mayBeEarly = choices().some(({ dataset }) => /^(propose|prove) /.test(dataset.move));
-  if (mayBeEarly) expect(canTap(m.desk_wait_button()), stamps().join(' | ')).toBe(true);
+  if (mayBeEarly) expect(canTap(/^Wait/), stamps().join(' | ')).toBe(true);
   return mayBeEarly;
 }
 
@@ -96,7 +96,7 @@ test('the size of a majority isn’t drawn once the referee is silent', async ()
 
 test('Wait sends nothing, and stays down until the next letter', async () => {
   const game = await promised(battle('P1')).by('P1', accept(1, '06:00')).answer('A1').sit();
-  const isDown = () => control(m.desk_wait_button()).getAttribute('aria-pressed');
+  const isDown = () => control(/^Wait/).getAttribute('aria-pressed');
   await tap(m.desk_wait_button());
   expect([isDown(), game.moves]).toEqual(['true', []]);
   game.answer('A2');
