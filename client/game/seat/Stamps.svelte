@@ -43,6 +43,12 @@
     border-style: dashed;
     background: none;
   }
+  /* Waiting is a state, and a filled stamp would look like the one to press. */
+  div :global(button.stamp[data-move='wait'][aria-pressed='true']) {
+    border-color: transparent;
+    background: var(--sunk);
+    color: var(--ink-2);
+  }
   @media (max-width: 36rem), (max-height: 500px) {
     .tight :global(.stamp b) {
       font-size: var(--text-2);

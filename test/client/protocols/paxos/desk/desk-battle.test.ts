@@ -209,7 +209,7 @@ describe('an officer', () => {
       [],
     ]);
     await tap('Propose 07:00');
-    expect(screen.queryAllByRole('button', { pressed: true })).toEqual([]);
+    expect(screen.queryAllByRole('button', { name: /Suppose/, pressed: true })).toEqual([]);
     cleanup();
     await crossing(battle('P1')).sit();
     expect(prompt()).toBe('');
