@@ -8,7 +8,7 @@
 
 <div class="picture">
   <Sky winner="red">
-    <svg viewBox="-190 -112 270 122" preserveAspectRatio="xMidYMax">
+    <svg viewBox="-258 -112 332 122" preserveAspectRatio="xMidYMax">
       <path d="M-900 -2H900V20H-900z" />
       <RedArmy winner="red" />
     </svg>
@@ -32,6 +32,12 @@
     max-width: 48%;
     color: var(--slip);
     font: 700 var(--text-6) / 1.25 var(--font-display);
+  }
+  /* On a phone, a long ladder needs the room. */
+  @media (max-width: 36rem), (max-height: 500px) {
+    .picture:global(:has(+ ol > :nth-child(5))) {
+      display: none;
+    }
   }
   @media (min-width: 62rem) {
     .picture {
