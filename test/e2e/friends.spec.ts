@@ -38,9 +38,12 @@ test('four friends all see the ending of each battle in a set, and then one of t
 
   await test.step('a general guesses in secret, and the first dawn plays on every phone without a tap', async () => {
     await ann.button('Start the battle').click();
-    await ben.page.addLocatorHandler(ben.stamp('I can’t know'), (answer) =>
-      // The question may close before the tap lands.
-      answer.click({ timeout: 2000 }).catch(() => undefined),
+    await ben.page.addLocatorHandler(
+      ben.button(/^(I can’t know|Got it)$/),
+      (answer) =>
+        // The question may close before the tap lands.
+        answer.click({ timeout: 2000 }).catch(() => undefined),
+      { noWaitAfter: true },
     );
     await ben.button('It will').click({ timeout: BATTLE_MS });
     await expect(ben.page.getByText('Your secret guess')).toBeVisible();

@@ -78,12 +78,13 @@
     --far: 5rem;
     height: 100%;
     overflow-y: auto;
-    background: linear-gradient(var(--valley), var(--valley)) right / var(--far) 100% no-repeat local;
     outline-offset: -3px;
     scrollbar-width: thin;
   }
+  .correspondence:has(li) {
+    background: linear-gradient(var(--valley), var(--valley)) right / var(--far) 100% no-repeat local;
+  }
   .muted {
-    margin-right: var(--far);
     padding: var(--s-3);
   }
   ul {

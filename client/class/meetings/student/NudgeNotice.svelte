@@ -24,7 +24,7 @@
     <Notice icon="wait">
       {m.class_nudge()}
       {#snippet action()}
-        <button class="button" onclick={() => (heeded = nudges)}>{m.class_nudge_heeded()}</button>
+        <button class="button" onclick={() => (heeded = nudges)}>{m.got_it()}</button>
       {/snippet}
     </Notice>
   {/if}

@@ -15,11 +15,11 @@
   const { questions } = $derived(model);
 </script>
 
-{#snippet asking(words: string, answers: readonly Offer[], eyebrow?: string)}
+{#snippet asking(words: string, answers: readonly Offer[], note?: string)}
   <div class="question" role="group" aria-labelledby={uid}>
     <p id={uid}>
-      {#if eyebrow}<span class="small muted">{eyebrow}</span>{/if}
-      <b>{words}</b>
+      {#if note}<span class={['small', { muted: words !== '' }]}>{note}</span>{/if}
+      {#if words !== ''}<b>{words}</b>{/if}
     </p>
     {#each answers as { key, title, onpress }, i (key)}
       <button class="button" type="button" aria-keyshortcuts={`${FIRST_KEY + i}`} onclick={onpress}>{title}</button>
@@ -30,6 +30,8 @@
 <div aria-live="polite">
   {#if questions.quiz !== null}
     {@render asking(m.desk_quiz(questions.quiz), questions.answers)}
+  {:else if questions.comment !== null}
+    {@render asking('', [questions.dismissal], questions.comment)}
   {:else if questions.guessable !== null}
     {@render asking(m.guess_question({ value: questions.guessable }), questions.guesses, m.guess_secret())}
   {/if}

@@ -55,7 +55,7 @@
           <svg viewBox="0 0 20 20"><path d="M3 2.5h14v8c0 4-4 6.5-7 8c-3-1.5-7-4-7-8z" /></svg>
         {/each}
       </span>
-      {m.desk_majority({ quorum })}
+      {m.desk_majority()}
     </span>
   {/if}
 </span>
@@ -69,16 +69,13 @@
     gap: var(--s-1);
     font: 400 var(--text-1) / 1.15 var(--font-body);
   }
-  .slip,
-  .needed {
+  /* The colours are those of the table's cells. */
+  .slip {
     display: grid;
     place-content: center;
     justify-items: center;
     padding: 3px var(--s-1) 2px;
     white-space: nowrap;
-  }
-  /* The colours are those of the table's cells. */
-  .slip {
     border: 1px solid var(--line);
     border-radius: var(--r-paper);
     box-shadow: var(--lift-1);
@@ -104,10 +101,15 @@
     height: 1.1em;
   }
   .needed {
+    display: flex;
+    align-self: center;
+    align-items: center;
+    gap: var(--s-1);
     margin-left: auto;
+    white-space: nowrap;
     color: var(--ink-2);
   }
-  /* They are solid, because empty ones would look like a gauge that never fills. */
+  /* It is written as an equation, because shields alone look like a gauge that never fills. */
   .needed svg {
     width: 1.25em;
     fill: currentColor;

@@ -133,7 +133,7 @@ export const isOvertaken = ({ received }: PlayerView, { n, value }: Pair): boole
   [...received.values()].some(({ letter }) => letter.kind === 'accept' && letter.n >= n && letter.value !== value);
 
 /** An explanation counts as read once it has been on screen for this long. */
-export const READING_MS = 8000;
+const READING_MS = 8000;
 
 /**
  * Whether the general may still be reading about their last reply. If so, it stays on the line, and a letter speaks for

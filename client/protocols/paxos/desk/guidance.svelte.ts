@@ -75,9 +75,8 @@ export class DeskGuidance {
   readonly #isQuiet = $derived.by(() => this.#model.timeouts.quietSeconds !== null && this.#model.letter === null);
 
   readonly line = $derived.by(() => {
-    const { asides, questions, prompt, letter } = this.#model;
+    const { asides, prompt, letter } = this.#model;
     return (
-      questions.comment ??
       asides.line(letter !== null) ??
       statusLineOf(prompt, {
         letter,

@@ -86,7 +86,8 @@ function generalsLine(prompt: DeskPrompt, { letter, isReading }: Focus): string 
   const { view, cast, defersOrder } = prompt;
   const { header, sent, received, notebook, knowledge } = view;
   const explanation = header.level === 'exam' && !header.uncoached ? '' : replyWords(prompt);
-  if (isReading && explanation !== '') return explanation;
+  if (isReading && explanation !== '')
+    return letter === null ? explanation : m.right_last_reply({ why: cast.sentence(explanation) });
   if (letter === null && knowledge.told.size > 0) return defersOrder ? m.desk_officer_orders() : m.desk_told();
   if (sent.length === 0)
     return isVersus(header) ? m.desk_job_versus() : m.desk_job_general({ quorum: quorumOf(header.armies) });

@@ -7,12 +7,12 @@ import type { DeskProps } from '#client/game/seat/desk-props.ts';
 import type { Offer } from '#client/game/seat/offer.ts';
 import { m } from '#messages';
 import { hasSeenIdea, markIdeaSeen } from '../experience.ts';
-import { isOvertaken, openQuestion, READING_MS } from './general.ts';
+import { isOvertaken, openQuestion } from './general.ts';
 import type { DeskPrompt } from './prompt.ts';
 
 interface Source {
   readonly prompt: Pick<DeskPrompt, 'view' | 'detail'>;
-  readonly props: Pick<DeskProps, 'room' | 'now'>;
+  readonly props: Pick<DeskProps, 'room'>;
 }
 
 const ANSWERS = [
@@ -34,8 +34,8 @@ export class GeneralsQuestions {
   readonly #source: Source;
   readonly #hasAnsweredBefore = hasSeenIdea('question');
   #posed: Pair | null = null;
-  /** The comment on the quiz's answer, and the game time at which that was given. */
-  #answered = $state.raw<{ readonly comment: () => string; readonly at: number } | null>(null);
+  /** The comment on the quiz's answer, or `read` once the general has put that away. */
+  #answered = $state.raw<(() => string) | 'read' | null>(null);
   /** The guess that this page has sent, which the room doesn't echo. */
   #sentGuess = $state.raw<Prediction | null>(null);
 
@@ -48,12 +48,10 @@ export class GeneralsQuestions {
     return isOver(view) || view.down || view.notebook.accepted?.value !== this.#posed?.value ? null : this.#posed;
   });
 
-  /** The comment stays until something happens after it has been read. */
-  readonly comment = $derived.by(() => {
-    const { view } = this.#source.prompt;
-    if (this.#answered === null || isOver(view) || view.at >= this.#answered.at + READING_MS) return undefined;
-    return this.#answered.comment();
-  });
+  /** It takes the quiz's place, and the guess waits for it, so that it can't be read as the answer to anything else. */
+  readonly comment = $derived.by(() =>
+    typeof this.#answered === 'function' && !isOver(this.#source.prompt.view) ? this.#answered() : null,
+  );
 
   /** Null unless the room takes this player's guess. */
   readonly #predictions = $derived.by(() => {
@@ -68,7 +66,7 @@ export class GeneralsQuestions {
   /** The time that a guess would be about. There is nothing left to guess once the general has been told. */
   readonly guessable = $derived.by(() => {
     const { view } = this.#source.prompt;
-    if (this.#predictions === null || this.guess !== null || this.quiz !== null) return null;
+    if (this.#predictions === null || this.guess !== null || (this.quiz ?? this.comment) !== null) return null;
     return isOver(view) || view.down || view.knowledge.told.size > 0 ? null : (view.notebook.accepted?.value ?? null);
   });
 
@@ -83,11 +81,14 @@ export class GeneralsQuestions {
       key,
       title: title(),
       onpress: () => {
-        const { prompt, props } = this.#source;
         markIdeaSeen('question');
-        this.#answered = { comment: settledComment(prompt.view, quiz) ?? comment, at: props.now() };
+        this.#answered = settledComment(this.#source.prompt.view, quiz) ?? comment;
       },
     }));
+  }
+
+  get dismissal(): Offer {
+    return { key: 'read', title: m.got_it(), onpress: () => (this.#answered = 'read') };
   }
 
   get guesses(): readonly Offer[] {

@@ -33,6 +33,7 @@ async function pass(game, seconds) {
   vi.advanceTimersByTime(250);
   await settled();
 }
+const question = () => document.querySelector('.question p')?.textContent.trim();
 
 describe('the quiz on whether the accepted time is chosen', () => {
   test('waits for its answer while a letter comes and is answered, and is asked only once', async () => {
@@ -44,7 +45,7 @@ describe('the quiz on whether the accepted time is chosen', () => {
     await pass(game, 60);
     expect([game.moves.length, control('I can’t know')]).toEqual([1, answer]);
     await tap(answer);
-    expect([prompt(), canTap('Yes'), game.moves.length]).toEqual([m.desk_quiz_right(), false, 1]);
+    expect([question(), canTap('Yes'), game.moves.length]).toEqual([m.desk_quiz_right(), false, 1]);
     cleanup();
     await chosen(battle('A2')).sit();
     expect(page()).not.toContain(QUIZ);
@@ -56,9 +57,10 @@ describe('the quiz on whether the accepted time is chosen', () => {
     await tap('Yes', /^Report #1/);
     await pass(game.by('P1', prepare(4)), 1);
     await pass(game, 30);
-    expect(prompt()).toBe(m.desk_quiz_not_yes());
     await tap(/^Report #1/);
-    expect(prompt()).toBe(m.desk_kept_report({ who: 'officer 1', value: '06:00' }));
+    expect(question()).toBe(m.desk_quiz_not_yes());
+    await tap('Got it');
+    expect(question()).toBeUndefined();
   });
 
   test.each([
@@ -69,7 +71,7 @@ describe('the quiz on whether the accepted time is chosen', () => {
     await pass(send(game), 1);
     expect(canTap(stamp)).toBe(true);
     await tap('Yes');
-    expect(prompt()).toBe(comment());
+    expect(question()).toBe(comment());
   });
 
   test('goes once the general has accepted another time', async () => {
@@ -86,6 +88,8 @@ describe('the secret guess', () => {
     const game = await chosen(battle('A2')).sit({ room });
     expect(canTap('It will')).toBe(false);
     await tap('I can’t know');
+    expect(canTap('It will')).toBe(false);
+    await tap('Got it');
     await pass(game.by('P3', prepare(3)), 1);
     await tap('It won’t', /^Report #1/);
     expect(room.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'predict', value: '06:00', stands: false });
@@ -101,7 +105,7 @@ describe('the secret guess', () => {
 
   test('isn’t offered in a room without predictions', async () => {
     await chosen(battle('A2')).sit({ room: { view: roomView({ seat: 'A2' }), play: null } });
-    await tap('I can’t know');
+    await tap('I can’t know', 'Got it');
     expect(canTap('It will')).toBe(false);
   });
 });
@@ -110,8 +114,8 @@ describe('what a reply did', () => {
   const KEPT = m.desk_kept_promise({ who: 'Officer 1', n: 1 });
 
   test.each([
-    ['a battle', () => battle('A2'), KEPT],
-    ['a match', () => battle('A2', MATCH), KEPT],
+    ['a battle', () => battle('A2'), m.right_last_reply({ why: KEPT })],
+    ['a match', () => battle('A2', MATCH), m.right_last_reply({ why: KEPT })],
     [
       'a scene of the story',
       () => paxos('A2', { battle: true, story: 'crossing' }),
