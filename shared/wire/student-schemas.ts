@@ -44,6 +44,7 @@ const rosterEntry: v.GenericSchema<unknown, RosterEntry> = v.strictObject({
   username: v.optional(v.nullable(rawName), null),
   family: v.exactOptional(rawName),
   canvasId: v.exactOptional(rawName),
+  lmsId: v.exactOptional(v.pipe(v.string(), v.nonEmpty(), v.maxLength(300))),
   section: v.exactOptional(rawName),
   meetsWith: v.exactOptional(v.nullable(rawName)),
 });

@@ -1,4 +1,5 @@
 /** Finds a roster's heading row, and guesses the role of each column from its heading or its content. */
+import { isCjk } from '#shared/class/people/roster/full-name.ts';
 import { tidyName } from '#shared/engine/room/names.ts';
 import { isId, isScientific, plainNumber } from './roster-numbers.ts';
 
@@ -253,8 +254,6 @@ const ID_HINT = /id\b|\b(no|nr)\b|num|matric|[#号號]/i;
 /** An account's number there means nothing to the school. */
 const OTHER_SERVICES = /git ?(hub|lab|ee)|discord|slack|zoom|wechat|\bqq|微信/i;
 const isLogin = (cell: string): boolean => /^[a-z][a-z\d._-]*$/.test(cell);
-const CJK = /^[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}ー々]+$/u;
-export const isCjk = (text: string): boolean => CJK.test(text);
 
 interface Column {
   readonly heading: string;

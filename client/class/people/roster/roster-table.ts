@@ -1,7 +1,8 @@
 import Papa from 'papaparse';
 import { sizeFault } from '#shared/files/text-file.ts';
 import { MAX_NAMES } from '#shared/engine/room/names.ts';
-import { countHeadings, isCjk, isMail, isSectionHeading, isWords, type Cells } from './roster-columns.ts';
+import { isCjk } from '#shared/class/people/roster/full-name.ts';
+import { countHeadings, isMail, isSectionHeading, isWords, type Cells } from './roster-columns.ts';
 import { isId } from './roster-numbers.ts';
 import { isRoleHeading } from './roster-staff.ts';
 import { isStatusColumn, isStatusHeading } from './roster-status.ts';

@@ -1,4 +1,5 @@
 /** Reads the students from a pasted or exported roster. Every row is a student or a heading, or has a remark. */
+import { fullName } from '#shared/class/people/roster/full-name.ts';
 import { LONGEST_EMAIL, LONGEST_ID, type RosterEntry } from '#shared/class/people/roster/roster.ts';
 import { grouped } from '#shared/class/base/collections.ts';
 import { LONGEST_SECTION } from '#shared/class/base/sections.ts';
@@ -11,7 +12,6 @@ import {
   guessRoles,
   hasHalfNames,
   countHeadings,
-  isCjk,
   isMail,
   layoutOf,
   mostly,
@@ -275,7 +275,7 @@ export function rosterLineOf({ line, cells }: SheetRow, { roles, cellFor, github
   const hasNames = roles.some((role) => role === 'name' || role === 'first' || role === 'last');
   const canvasId = identifier('canvasId');
   const section = NO_SECTION.test(cell('section')) ? '' : cell('section');
-  const listedName = hasNames ? joined(parts) + suffix : username || email || id || canvasId;
+  const listedName = hasNames ? fullName(parts) + suffix : username || email || id || canvasId;
   const name = isProfileName ? cell('name') : listedName;
   return { line, cells, name, family: parts[1] ?? '', isProfileName, id, email, username, canvasId, section };
 }
@@ -316,7 +316,7 @@ function flaggedLine(
   return { ...rosterLineOf({ ...row, cells }, layout), flags };
 }
 
-export const nameInCell = (cell: string): string => joined(partsOf(cell));
+export const nameInCell = (cell: string): string => fullName(partsOf(cell));
 
 /** "Lee, Bo" is Bo Lee, and "Lee, Bo, III" is Bo Lee III. A list's number or bullet is not part of the name. */
 function partsOf(written: string): readonly string[] {
@@ -329,13 +329,6 @@ function partsOf(written: string): readonly string[] {
   const suffixes = parts.slice(1).filter((part) => /^([JS][rR]\.?|I{2,3}|IV)$/.test(part));
   const [last, first, ...more] = parts.filter((part) => !suffixes.includes(part));
   return first === undefined || more.length > 0 ? [name] : [first, [last, ...suffixes].join(' ')];
-}
-
-/** Puts the first name first. Chinese, Japanese and Korean names have the family name first, without a space. */
-function joined(parts: readonly string[]): string {
-  // Systems that require two names store a dot or a dash for a person who has one.
-  const all = parts.filter((part) => part !== '' && (parts.length === 1 || !/^[.-]$/.test(part)));
-  return all.every(isCjk) ? all.toReversed().join('') : all.join(' ');
 }
 
 /** Labels of the rows that gradebooks add, optionally followed by a figure. */

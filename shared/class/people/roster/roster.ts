@@ -14,6 +14,8 @@ export interface RosterEntry {
   readonly username: string | null;
   /** The `ID` column of a Canvas export, which its import expects back. Students don't know it. */
   readonly canvasId?: string;
+  /** The student's account in a connected LMS: the platform's id, a colon, and its `sub`. Nobody can edit or type it. */
+  readonly lmsId?: string;
   /** As the school's list writes it, so it may name several groups. */
   readonly section?: string;
   /** The student's section, if `section` doesn't make it clear. Null: none of their groups is a section. */
