@@ -28,6 +28,7 @@ import { DiskBudget } from './limits/disk-budget.ts';
 import { newRateLimits } from './limits/rate-limiters.ts';
 import { ClassPassword } from './socket/class-password.ts';
 import { createSockets } from './socket/socket-server.ts';
+import { startLms } from './lms/lms.ts';
 import { startSignIn } from './sign-in/sign-in.ts';
 import { systemClock, wallTime as systemWallTime } from './system/system-clock.ts';
 import { isPlayable, type BaseProtocols } from '#shared/full-protocol.ts';
@@ -133,6 +134,7 @@ export function createApplication(options: ApplicationOptions): Application {
     origins,
     base,
   });
+  const lms = startLms({ store, clock, wallTime, limits, log, shared });
   const healthy = () => !host.stalled();
   const ready = () => cluster?.ready() ?? healthy();
   const hasSignIn = config.signIn !== undefined;
@@ -144,6 +146,7 @@ export function createApplication(options: ApplicationOptions): Application {
       base,
       publicUrl,
       hasSignIn,
+      lms,
       log,
       clientOf,
       metrics,
@@ -170,6 +173,7 @@ export function createApplication(options: ApplicationOptions): Application {
     classPassword: new ClassPassword(config, store),
     demoPast: pastInstaller(store, readBuiltPast),
     signIn: startSignIn(config.signIn, { storedKey: linkKey, wallTime, timeoutMs: limits.signInMs, log }),
+    lms,
     limitsClasses: config.signIn?.limitsClasses ?? false,
     verdicts,
     rateLimits,
@@ -226,7 +230,7 @@ export function createApplication(options: ApplicationOptions): Application {
       cluster?.stop();
       for (const timer of timers) clearTimeout(timer);
       // Earlier requests become durable and are answered before any connection is closed.
-      await host.stop();
+      await Promise.all([host.stop(), lms.sender.stop()]);
       await Promise.race([sockets.close(), sleep(CLOSE_TIMEOUT_MS, null, { ref: false })]);
       for (const connection of connections) connection.destroy();
       await store.close();

@@ -64,8 +64,8 @@ const AREAS: Readonly<Record<string, readonly string[]>> = {
   meetings: ['{shared,client}/class/**/*', 'e2e/{class*,demo,desk-places,discussion,quiz,rehearsal,*material,slide*}'],
   term: [
     'conformance/{standings,whose-work}/*',
-    'server/{socket,sign-in}/**/*',
-    'e2e/{assignment,course-homework,keyring,*-links,meetings,namesakes,second-device,sections,sign-*,team,term,two-instructors,upload-marks}',
+    'server/{lms,socket,sign-in}/**/*',
+    'e2e/{assignment,course-homework,keyring,lms,*-links,meetings,namesakes,second-device,sections,sign-*,team,term,two-instructors,upload-marks}',
   ],
   labs: ['server/{programs,commands}/*', 'e2e/{lab,program}'],
   server: ['server/**/*', 'e2e/{kill,public-address,subpath}'],

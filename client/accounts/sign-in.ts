@@ -13,11 +13,10 @@ import type { Credential } from '../platform/net/credentials.ts';
 import { dropOwnClass, recallOwnClass } from './instructor-credentials.ts';
 import { askOnce } from '../platform/net/ask-once.ts';
 import { sharedRequester } from '../platform/net/kept-connections.ts';
-import { holdOpenedLink } from './link-secrets.ts';
 import { openSocket } from '../platform/net/open-socket.ts';
 import { forgetVisit } from './recent-visits.ts';
 import { withRetry, type Failure } from '../platform/net/retry-when-busy.ts';
-import { previewLink, signIn } from './student-requests.ts';
+import { enterWithLink } from './student-requests.ts';
 
 /** Why somebody signs in: to enter a class as a student, to tie it to their account, or to teach. */
 export type SignInPurpose =
@@ -93,15 +92,7 @@ export async function continueSignIn(): Promise<'done' | 'waits' | Failure> {
     if (!waits) keep({ ...visit, waits: true });
     return 'waits';
   }
-  const preview = await withRetry(() => previewLink(code, link));
-  if (!preview.ok) return preview;
-  // The class's page asks whether the work under a typed name is theirs, as it does when a personal link is opened.
-  if (preview.typed !== undefined) {
-    holdOpenedLink('class', code, link);
-    return 'done';
-  }
-  const entered = await withRetry(() => signIn(code, link));
-  return entered.ok ? 'done' : entered;
+  return (await enterWithLink(code, link)) ?? 'done';
 }
 
 async function tie({ code, token }: Credential, proof: string): Promise<Failure | null> {

@@ -4,9 +4,10 @@ import type { Requests } from '#shared/wire/schemas.ts';
 import { rememberBalancerKey } from '../platform/net/balancer-key.ts';
 import { rememberName, rememberRoomCredential, type Credential } from '../platform/net/credentials.ts';
 import { withJoinToken } from './join-requests.ts';
-import { tryTokens } from './link-secrets.ts';
+import { holdOpenedLink, tryTokens } from './link-secrets.ts';
 import { sharedRequester } from '../platform/net/kept-connections.ts';
 import type { Reply } from '../platform/net/response.ts';
+import { withRetry, type Failure } from '../platform/net/retry-when-busy.ts';
 import { classCredentials, credentialsNamed, keepPersonalLink, rememberAttempt } from './student-credentials.ts';
 
 /** The token that this tab has had so far, which may have worked under the name of a link's owner. */
@@ -92,4 +93,17 @@ function rememberDevice(
   const hasNamesake = namesake === true || identifier !== undefined;
   classCredentials.remember({ code, token: reply.token }, reply.name ?? name.trim(), hasNamesake);
   rememberName(withoutNumber(name.trim()));
+}
+
+/** Signs in with the personal link that an account has yielded, before the class's page opens. */
+export async function enterWithLink(code: string, link: string): Promise<Failure | null> {
+  const preview = await withRetry(() => previewLink(code, link));
+  if (!preview.ok) return preview;
+  // The class's page asks whether the work under a typed name is theirs, as it does when a personal link is opened.
+  if (preview.typed !== undefined) {
+    holdOpenedLink('class', code, link);
+    return null;
+  }
+  const entered = await withRetry(() => signIn(code, link));
+  return entered.ok ? null : entered;
 }

@@ -64,6 +64,7 @@ export const PAGES: Pages = {
   '/class/:code': () => pageToJoin('class', lazyClassPage, () => import('./ClassPage.svelte')),
   '/class/:code/assignment/:number': () => page(() => import('./AssignmentPage.svelte')),
   '/sign-in': HAS_SIGN_IN ? () => page(() => import('./SignInPage.svelte')) : NOT_FOUND,
+  '/lti/launch': () => page(() => import('./LaunchPage.svelte')),
   '*': NOT_FOUND,
 };
 
@@ -72,6 +73,7 @@ const NEEDS_SERVER = () => page(() => import('./NeedsServerPage.svelte'));
 export const PAGES_WITHOUT_SERVER: Pages = {
   ...PAGES,
   '/replay/shared': NEEDS_SERVER,
+  '/lti/launch': NEEDS_SERVER,
   '/desk': NEEDS_SERVER,
   '/desk/:code': NEEDS_SERVER,
   '/desk/:code/wall': NEEDS_SERVER,

@@ -14,6 +14,7 @@ export const COMMANDS = new Map<string, () => Promise<CliCommand>>([
   ['restore', async () => (await import('./backup.ts')).restoreCommand],
   ['recover', async () => (await import('./recover.ts')).recoverCommand],
   ['password', async () => (await import('./password.ts')).passwordCommand],
+  ['lms', async () => (await import('./lms.ts')).lmsCommand],
   ['site', async () => (await import('./site.ts')).siteCommand],
   ['starter', async () => (await import('./starter.ts')).starterCommand],
 ]);

@@ -50,6 +50,9 @@ export function dataFolder(option: string | undefined, { cwd, defaultData }: Inv
   return option === undefined ? path.resolve(folder) : path.resolve(cwd, folder);
 }
 
+/** Replaces control characters, so that somebody else's text can't control the operator's terminal. */
+export const printable = (text: string): string => text.replaceAll(/[\p{Cc}\p{Bidi_Control}]/gu, ' ');
+
 /** Quotes a word for the user's shell, if it needs that. */
 export function shellQuote(word: string): string {
   if (process.platform === 'win32') return /^[\w.:\\-]+$/.test(word) ? word : `"${word}"`;

@@ -9,11 +9,10 @@ import {
 import type { ReadingDeps } from '#shared/host/class/whole/snapshots.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { findJoinCode } from '#shared/wire/altered-links.ts';
-import type { Config } from '../config.ts';
 import { hashToken, newToken } from '../system/random-ids.ts';
 import { systemClock, utcMinute } from '../system/system-clock.ts';
-import { CommandError, UsageError, type CliCommand, type Invocation } from './command.ts';
-import { openExisting, readConfig } from './server-data.ts';
+import { CommandError, printable, UsageError, type CliCommand, type Invocation } from './command.ts';
+import { openExisting, readConfig, siteAt } from './server-data.ts';
 
 const options = { list: { type: 'boolean' }, url: { type: 'string' }, data: { type: 'string' } } as const;
 
@@ -80,15 +79,6 @@ function codeIn(operands: readonly string[], isList: boolean): string | null {
   return code;
 }
 
-/** The address of the home page, without a final slash. */
-function siteAt(url: string | undefined, { port, base, publicUrl }: Config): string {
-  if (url === undefined) return publicUrl ?? `http://localhost:${port}${base}`;
-  if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
-    throw new UsageError(`--url needs an address such as https://example.edu/paxos, not "${url}".`);
-  const { origin, pathname } = new URL(url);
-  return origin + (pathname.replace(/\/+$/, '') || base);
-}
-
 async function findClass(
   deps: ReadingDeps,
   code: string,
@@ -107,9 +97,6 @@ async function findClass(
     room === null ? `There is no class ${code} in ${location}.` : `${code} is the code of a room, not of a class.`;
   throw new CommandError(`${fault} To see the classes, run: ${name} --list`);
 }
-
-/** Replaces control characters, so that an instructor's text can't control the operator's terminal. */
-const printable = (text: string): string => text.replaceAll(/[\p{Cc}\p{Bidi_Control}]/gu, ' ');
 
 function table(classes: readonly StoredClassSummary[], location: string): string {
   if (classes.length === 0) return `There are no classes in ${location}.`;

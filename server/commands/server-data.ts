@@ -8,7 +8,7 @@ import { describeDatabase, openPostgres } from '../store/open-postgres.ts';
 import { newLog } from '../system/log.ts';
 import { packageRoot } from '../system/package-root.ts';
 import { wallTime } from '../system/system-clock.ts';
-import { CommandError, dataFolder, type Invocation } from './command.ts';
+import { CommandError, dataFolder, UsageError, type Invocation } from './command.ts';
 
 export function readConfig(): Config {
   try {
@@ -42,4 +42,13 @@ export async function openExisting(
     );
   }
   return opened(await openDataFolder(folder, log, ifInUse), folder);
+}
+
+/** The address of the home page, without a final slash. */
+export function siteAt(url: string | undefined, { port, base, publicUrl }: Config): string {
+  if (url === undefined) return publicUrl ?? `http://localhost:${port}${base}`;
+  if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
+    throw new UsageError(`--url needs an address such as https://example.edu/paxos, not "${url}".`);
+  const { origin, pathname } = new URL(url);
+  return origin + (pathname.replace(/\/+$/, '') || base);
 }

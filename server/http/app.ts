@@ -15,12 +15,15 @@ import type { Metrics } from '../system/metrics.ts';
 import { isAtServer, ownAddressOf } from '../system/network-addresses.ts';
 import { packageTar } from '../system/package-tar.ts';
 import { htmlWithBasePath } from './base-path.ts';
+import type { Lms } from '../lms/lms.ts';
+import { lmsRoutes } from './lms-routes.ts';
 import type { SiteAddress } from './public-url.ts';
 
 export interface AppOptions extends SiteAddress {
   /** The folder of the built client. */
   readonly page: string;
   readonly hasSignIn: boolean;
+  readonly lms: Lms;
   readonly log: Logger;
   readonly clientOf: ClientAddressOf;
   readonly metrics: Metrics;
@@ -70,6 +73,7 @@ export function createApp(options: AppOptions): Express {
   app.get('/assets/:name', assetsIn(path.join(page, 'assets')));
   app.use(compression());
   app.use(routes);
+  app.use(lmsRoutes({ ...options, policy: POLICY, html: (request) => html('page.html', request) }));
   app.use(redirectAlteredLinks(base));
   // The query and most headers are left out, because a secret may arrive in them.
   const serializers = {

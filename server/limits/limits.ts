@@ -21,6 +21,12 @@ export const LIMITS = {
   databaseMs: 1500,
   /** Timeout for each request to the provider of campus sign-in. */
   signInMs: 8000,
+  /** Timeout for each request to an LMS. */
+  lmsMs: 20_000,
+  /** The pause before a score is sent again. It doubles with each try. */
+  lmsPauseMs: 1100,
+  /** If a server stops while it sends grades, another takes over within about twice this time. */
+  sendingLeaseMs: 15_000,
   /** Time for a stopping server to finish its writes. After that, it exits with code 1. */
   stopMs: 5000,
   /** Bytes of one message; anything larger closes the socket that sent it. A roster of the longest names and ids fits in. */

@@ -16,6 +16,8 @@ const BULK: ReadonlySet<RequestName> = new Set([
   'accountClasses',
   'roster',
   'links',
+  'previewGrades',
+  'sendGrades',
   'material',
   'deleteClass',
 ] as const);

@@ -38,6 +38,7 @@ type ByType<Command extends { readonly type: string }> = { [Type in Command['typ
 
 const OWN: AccessRequirement = { role: 'owner' };
 const MANAGE_ACCESS: AccessRequirement = { role: 'co-instructor' };
+const MARK_ACCESS: AccessRequirement = { role: 'marker' };
 const READ: AccessRequirement = { role: 'assistant' };
 const RUN_MEETING_ACCESS: AccessRequirement = { role: 'assistant', meeting: true };
 
@@ -143,6 +144,9 @@ const REQUESTS: Table<Requests> = {
   finishSignIn: 'anyone',
   accountLink: 'anyone',
   accountClasses: 'anyone',
+  beginLaunch: 'anyone',
+  finishLaunch: 'anyone',
+  enterCourse: 'anyone',
   enterClass: 'anyone',
   recover: 'anyone',
   revokeToken: 'anyone',
@@ -197,17 +201,22 @@ const REQUESTS: Table<Requests> = {
   lesson: READ,
   meeting: READ,
   tieAccount: READ,
+  previewGrades: MARK_ACCESS,
+  sendGrades: MARK_ACCESS,
+  sentGrades: MARK_ACCESS,
 
   roster: MANAGE_ACCESS,
   // A name can move work to another student, and whoever has a student's link can work as that student.
   nameStudent: MANAGE_ACCESS,
   links: MANAGE_ACCESS,
+  courseRoster: MANAGE_ACCESS,
   waitingAccounts: MANAGE_ACCESS,
   deleteSession: MANAGE_ACCESS,
   draft: MANAGE_ACCESS,
   material: MANAGE_ACCESS,
 
   team: OWN,
+  course: OWN,
   relink: OWN,
   passphrase: OWN,
   deleteClass: OWN,

@@ -10,6 +10,7 @@ import type { RateLimits } from '../limits/rate-limiters.ts';
 import type { ClientAddressOf } from '../system/client-address.ts';
 import type { BaseProtocols } from '#shared/full-protocol.ts';
 import type { Refused } from '#shared/wire/refusal.ts';
+import type { Lms } from '../lms/lms.ts';
 import type { SignIn } from '../sign-in/sign-in.ts';
 import type { ClassPassword } from './class-password.ts';
 
@@ -22,6 +23,7 @@ export interface SocketDeps {
   readonly demoPast: () => Promise<string>;
   /** Campus sign-in, or why there is none. */
   readonly signIn: SignIn | Refused;
+  readonly lms: Lms;
   /** Only the accounts that the operator lists may open a class. */
   readonly limitsClasses: boolean;
   readonly verdicts: VerdictCache;

@@ -332,7 +332,9 @@ export interface DashboardView {
    * requests for deletion, and of students who are not on the roster.
    */
   readonly records: { readonly changes: number; readonly requests: number; readonly unlisted: number };
-  /** How many campus accounts wait to be matched. Missing if none do, and for an assistant. */
+  /** The course in an LMS that the class is connected to, and how many of its teachers wait for the owner. */
+  readonly course?: { readonly title: string; readonly teachers: number } | undefined;
+  /** How many campus or LMS accounts wait to be matched. Missing if none do, and for an assistant. */
   readonly waitingAccounts?: number | undefined;
   /** Sorted by name. Missing if the class has none. */
   readonly sections?: readonly Section[];

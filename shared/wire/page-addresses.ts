@@ -34,5 +34,8 @@ export type PageAddress = (typeof PAGE_ADDRESSES)[number];
 /** Where the provider of campus sign-in sends people back to. Only a server that has one shows this page. */
 export const SIGN_IN_PAGE = '/sign-in';
 
+/** Where a launch from an LMS begins and ends. Only a server at which one is registered shows this page. */
+export const LAUNCH_PAGE = '/lti/launch';
+
 /** The package that the lab's page offers, at the root of a server or a static site. */
 export const PACKAGE_FILE = 'three-armies.tgz';

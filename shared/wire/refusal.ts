@@ -118,6 +118,26 @@ export type WireRefusal =
   | 'cannot-tie'
   /** The operator doesn't let the account `label` start a class. */
   | 'not-a-teacher'
+  /** The operator hasn't registered this LMS, or has removed it. */
+  | 'unknown-lms'
+  /** The launch is forged or incomplete, or was begun in another tab. */
+  | 'bad-launch'
+  /** The launch or its proof is too old, or has been used. */
+  | 'stale-launch'
+  /** The account is neither a student nor a teacher of the course, or isn't a teacher where one is needed. */
+  | 'no-course-role'
+  | 'lms-down'
+  /** The LMS has refused a request, and `reason` says why. */
+  | 'lms-refused'
+  /** The LMS doesn't offer its roster or its gradebook to this tool. */
+  | 'no-lms-service'
+  /** The class isn't connected to a course, or to this one. */
+  | 'no-course'
+  /** The course is connected to another class, or the class to the course `title`. */
+  | 'course-taken'
+  | 'class-connected'
+  | 'rehearsal-not-connected'
+  | 'still-sending'
   | 'not-assigned'
   | 'unknown-session'
   /** Nobody is presenting a debrief here. */

@@ -210,6 +210,21 @@ const waitingCommand = v.variant('type', [
   v.strictObject({ type: v.picklist(['add', 'decline']), person: account }),
 ]);
 
+const hint = v.pipe(v.string(), v.maxLength(4000));
+
+const courseCommand = v.variant('type', [
+  /** Connects the course of this launch, and ties its teacher's account to the owner. */
+  v.strictObject({ type: v.literal('connect'), proof: sealed }),
+  v.strictObject({ type: v.literal('disconnect') }),
+  /** `as`: a role for a new colleague, or the member of the team whom the teacher is. */
+  v.strictObject({
+    type: v.literal('approve'),
+    person: account,
+    as: v.union([v.picklist([...COLLEAGUE_ROLES, 'owner']), colleague]),
+  }),
+  v.strictObject({ type: v.literal('decline'), person: account }),
+]);
+
 /** Stops at the first fault, because only one is reported. */
 export const FIRST_FAULT = { abortEarly: true } as const;
 
@@ -350,6 +365,19 @@ export function requestSchemas(protocols: BaseProtocols) {
     tieAccount: v.strictObject({ proof: v.exactOptional(sealed) }),
     /** Carries out the command, if there is one, and returns the accounts that wait to be matched. */
     waitingAccounts: v.strictObject({ command: v.exactOptional(waitingCommand) }),
+    /** Begins a launch from an LMS, with the parameters of its login request. */
+    beginLaunch: v.strictObject({ issuer: hint, loginHint: hint, clientId: v.exactOptional(hint), messageHint: v.exactOptional(hint) }),
+    /** `state` and `idToken` are what the LMS has posted. */
+    finishLaunch: v.strictObject({ flow: token, state: hint, idToken: sealed }),
+    /** `again`: the sender is already waiting. `token`: the one that a teacher's browser has for this class. */
+    enterCourse: v.strictObject({ code, proof: sealed, again: v.exactOptional(v.boolean()), token: v.exactOptional(token) }),
+    /** Carries out the command, if there is one, and returns the teachers who wait. */
+    course: v.strictObject({ command: v.exactOptional(courseCommand) }),
+    courseRoster: v.strictObject({}),
+    /** `again`: marks that haven't changed are sent too. `seen`: the digest of the preview. */
+    previewGrades: v.strictObject({ again: v.boolean() }),
+    sendGrades: v.strictObject({ again: v.boolean(), seen: hint }),
+    sentGrades: v.strictObject({}),
     nudge: v.strictObject({ student }),
     hint: v.strictObject({
       student,

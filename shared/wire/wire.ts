@@ -10,6 +10,9 @@ import type { Gradebook } from '../class/marks/gradebook.ts';
 import type { RecordId, Student } from '../class/base/people.ts';
 import type { WaitingAccountView } from '../class/people/records/accounts.ts';
 import type { RecordView } from '../class/people/records/records.ts';
+import type { WaitingTeacher } from '../class/lms/course.ts';
+import type { RosterEntry } from '../class/people/roster/roster.ts';
+import type { GradesPreview, LaunchView, SendingView } from './lms-view.ts';
 import type { PinStatus } from '../class/people/types.ts';
 import type { RuleBreak, StudentActivity } from '../class/marks/games/activity-by-person.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
@@ -189,6 +192,16 @@ interface Data {
   readonly accountClasses: { readonly classes: readonly AccountClass[] };
   readonly tieAccount: { readonly labels: readonly string[] };
   readonly waitingAccounts: { readonly accounts: readonly WaitingAccountView[] };
+  /** The browser keeps `flow`, and goes to `url`. */
+  readonly beginLaunch: { readonly url: string; readonly flow: string };
+  readonly finishLaunch: LaunchView;
+  /** A student's personal link, or a teacher's token. Null while the account waits. */
+  readonly enterCourse: { readonly token: string | null };
+  readonly course: { readonly teachers: readonly WaitingTeacher[] };
+  readonly courseRoster: { readonly students: readonly RosterEntry[] };
+  readonly previewGrades: { readonly preview: GradesPreview };
+  readonly sendGrades: object;
+  readonly sentGrades: { readonly sending: SendingView | null };
   readonly nudge: object;
   readonly hint: object;
   readonly session: {

@@ -1,5 +1,5 @@
 /** The subjects into which class code is cut, in every layer. */
-export const SUBJECTS = 'base < people < evidence < meetings < homework < marks < recap material < whole';
+export const SUBJECTS = 'base < people < evidence < meetings < homework < marks < recap material lms < whole';
 
 /**
  * The layers of each folder, lowest first. A layer may import those to its left, and names between the same two signs can't

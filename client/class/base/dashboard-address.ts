@@ -32,6 +32,9 @@ interface StudentsTarget {
   readonly section?: string | null;
 }
 
+/** Opens the Students tab on the roster's preview, instead of the table. */
+export const ROSTER_QUERY = { tab: 'students', show: 'roster' } as const;
+
 export class DashboardAddress {
   readonly #code: string;
   /** True if the latest browser history entry was made by opening a room from the board. */

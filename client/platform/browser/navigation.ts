@@ -2,7 +2,7 @@
 import { tick, type Component } from 'svelte';
 import { createRouter, serializeSearch, type HooksContext, type RouterApi } from 'sv-router';
 import { repairAddress } from '#shared/wire/altered-links.ts';
-import type { PageAddress, SIGN_IN_PAGE } from '#shared/wire/page-addresses.ts';
+import type { LAUNCH_PAGE, PageAddress, SIGN_IN_PAGE } from '#shared/wire/page-addresses.ts';
 import { BASE_PATH } from './base.ts';
 import { nextTask } from './frame-queue.ts';
 import { focusContent } from './keep-focus.ts';
@@ -13,7 +13,7 @@ import { replacePrerendered } from './prerendered.ts';
 type LazyPage = () => Promise<{ readonly default: Component }>;
 
 /** `*`: any other address. */
-export type Pages = Record<PageAddress | typeof SIGN_IN_PAGE | '*', LazyPage>;
+export type Pages = Record<PageAddress | typeof SIGN_IN_PAGE | typeof LAUNCH_PAGE | '*', LazyPage>;
 
 let router: RouterApi<Pages>;
 let shown: string | null = null;
@@ -124,8 +124,8 @@ export function goToRoom(code: string): Promise<unknown> {
   return router.navigate('/room/:code', { params: { code } });
 }
 
-export function goToDashboard(code: string): Promise<unknown> {
-  return router.navigate('/desk/:code', { params: { code } });
+export function goToDashboard(code: string, options: { readonly search?: Readonly<Record<string, string>>; readonly replace?: boolean } = {}): Promise<unknown> {
+  return router.navigate('/desk/:code', { params: { code }, ...options });
 }
 
 /** Changes only the query of the dashboard's URL. The scroll position and the focus stay. */

@@ -5,6 +5,8 @@ import { checkAccess } from '../access.ts';
 import type { Api, Handlers } from '../caller.ts';
 import { ADMISSION_HANDLERS } from './admission.ts';
 import { HOMEWORK_HANDLERS } from './class/homework.ts';
+import { COURSE_HANDLERS } from './class/lms/course.ts';
+import { GRADES_HANDLERS } from './class/lms/grades.ts';
 import { MARKS_HANDLERS } from './class/marks.ts';
 import { MATERIAL_HANDLERS } from './class/material.ts';
 import { MEETINGS_HANDLERS } from './class/meetings.ts';
@@ -31,6 +33,8 @@ export const HANDLERS: Handlers = {
   ...MARKS_HANDLERS,
   ...RECAP_HANDLERS,
   ...MATERIAL_HANDLERS,
+  ...COURSE_HANDLERS,
+  ...GRADES_HANDLERS,
   ...WHOLE_HANDLERS,
 };
 

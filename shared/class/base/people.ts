@@ -58,6 +58,8 @@ export interface CampusUser {
   readonly label: string;
   /** The identifiers that the provider or the operator vouches for. One without a `field` may match any of the roster's fields. */
   readonly identifiers: readonly { readonly value: string; readonly field?: 'id' | 'email' | 'username' }[];
+  /** Only for an account in an LMS. Its user can edit `id` and `email`, so those only suggest a match. */
+  readonly listing?: { readonly lmsId: string; readonly id: string | null; readonly email: string | null };
 }
 
 export interface EnrolledStudent {

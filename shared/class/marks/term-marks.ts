@@ -84,18 +84,13 @@ export function gradebookOf(
   const { register } = names;
   const records = recordsIn(register);
   const sittings = heldSittings(protocols, state);
-  const isHidden = ({ heading }: Column): boolean => {
-    if (heading.kind === 'homework') return own !== undefined && isSealed(state, register, heading.assignment, now);
-    const isOwnTicket = own !== undefined && heading.kind === 'meeting' && heading.part !== 'legacy';
-    return isOwnTicket && isTicketSealed(state, register, heading.meeting);
-  };
   const columns = [
     ...meetingColumns(state, sittings, register, earlier.firstMeeting),
     ...homeworkColumns(protocols, state, register, earlier, now, own?.id),
     ...uploadsIn(state.gradebook).map((upload) => uploadedColumn(state, upload)),
   ]
     .map((column) => (own ? column : heldUntilDue(state, register, now, column)))
-    .map((column) => (isHidden(column) ? sealed(column) : column))
+    .map((column) => (own && isColumnSealed(state, register, column.heading, now) ? sealed(column) : column))
     .filter(
       ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
     );
@@ -194,6 +189,12 @@ export function earlierSumOf(
 /** The oldest meetings had no exit ticket, and a single grade. */
 function bestGrade(grades: LegacyGrades, { pseudonyms }: StudentRecord): Grade | undefined {
   return pseudonyms.flatMap((who) => grades[who] ?? []).sort((a, b) => b.grade - a.grade)[0];
+}
+
+/** Whether students can't see this column's marks yet. */
+export function isColumnSealed(state: MarksState, register: Register, column: GradebookColumn, now: number): boolean {
+  if (column.kind === 'homework') return isSealed(state, register, column.assignment, now);
+  return column.kind === 'meeting' && column.part !== 'legacy' && isTicketSealed(state, register, column.meeting);
 }
 
 /** Seals a column for a student. Even a mark would reveal which answers were right. */

@@ -8,6 +8,15 @@ export const reasonsStream = (code: string): string => `reasons/${code}`;
 /** The campus accounts of a class's teaching team, and the classes of one such account. Both store only names, and no lines. */
 export const teamAccountsStream = (code: string): string => `ties/${code}`;
 export const personStream = (person: string): string => `person/${person}`;
+/** A class's course in an LMS, and the scores that it has been sent. Both store only names, and no lines. */
+export const courseStream = (code: string): string => `course/${code}`;
+export const scoresStream = (code: string): string => `scores/${code}`;
+/** The classes to which a course has been connected, the latest last. */
+export const classOfCourseStream = (key: string): string => `context/${key}`;
+/** Which server is sending a class's scores. */
+export const sendingStream = (code: string): string => `sending/${code}`;
+/** Something that may be used only once, such as a launch's nonce. It is deleted after a day. */
+export const spentStream = (hash: string): string => `spent/${hash}`;
 export const pictureStream = (id: string): string => `picture/${id}`;
 /** The list of a class's pictures. It stores only names, and no lines. */
 export const pictureListStream = (code: string): string => `album/${code}`;
@@ -16,7 +25,7 @@ export const snapshotStream = (code: string): string => `snapshot/${code}`;
 export const shelfStream = (code: string, scope: string): string => `shelf/${code}/${scope}`;
 export const digestsStream = (code: string, sitting: number): string => `digests/${code}/${sitting}`;
 /** What a server remembers about itself, by topic. These store only names, and no lines. */
-export const serverStream = (topic: 'outages' | 'retention' | 'scrub'): string => `server/${topic}`;
+export const serverStream = (topic: 'outages' | 'retention' | 'scrub' | 'platforms' | 'sendings'): string => `server/${topic}`;
 export const isClassLog = (stream: string): boolean => stream.startsWith(classStream(''));
 export const CACHE_KINDS = ['snapshot', 'shelf', 'digests'];
 export const isCache = (stream: string): boolean => CACHE_KINDS.some((kind) => stream.startsWith(`${kind}/`));

@@ -33,6 +33,7 @@ export async function reviewRoomsAndGames(
 async function expiryOf(sweep: Sweep, stream: string): Promise<number> {
   const { store, limits, now } = sweep;
   const [kind, name = ''] = stream.split('/');
+  if (kind === 'spent') return ((await store.lastAt(stream)) ?? Infinity) + DAY_MS;
   // The server's own keys are never deleted, and a picture goes with the last class that has it.
   const usedAt = kind === 'room' || kind === 'session' ? await lastUse(sweep, stream) : null;
   if (usedAt === null) return Infinity;

@@ -8,10 +8,10 @@ import {
   averageOf,
   cellOf,
   type Gradebook,
-  type GradebookColumn,
   type GradebookRow,
 } from '#shared/class/marks/gradebook.ts';
-import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
+import { MARK_KINDS } from '#shared/class/base/columns.ts';
+import { columnTitle, gradeItemTitle } from '#shared/class/marks/column-titles.ts';
 import { identifierKey } from '#shared/class/people/roster/roster.ts';
 import { plainKey, withoutNumber } from '#shared/engine/room/names.ts';
 import { escapeFormulas, hasFormula, needsQuotes } from '#shared/files/csv.ts';
@@ -72,15 +72,6 @@ interface Item {
 interface GradeItem {
   readonly title: string;
   readonly gradeOf: (row: GradebookRow) => number | 'excused' | null;
-}
-
-export function gradeItemTitle(code: string, column: string, mark: MarkKind | null): string {
-  return `Three Armies ${code} ${column.replaceAll('_', ' ')}${mark === null ? '' : ` ${mark}`}`;
-}
-
-/** A column's title in the file. An uploaded column has only one mark, and a colon keeps its title from clashing with others. */
-export function columnTitle(code: string, column: GradebookColumn, mark: MarkKind | null): string {
-  return column.kind === 'upload' ? `Three Armies ${code}: ${column.title}` : gradeItemTitle(code, column.id, mark);
 }
 
 function gradeItems(

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
   import {
     columnTraits,
@@ -33,7 +33,8 @@
   import OpenColumn from './OpenColumn.svelte';
   import TermMarks from './TermMarks.svelte';
 
-  let { model, view, address }: DashboardProps & { address: DashboardAddress } = $props();
+  /** `actions`: further buttons beside the export's. */
+  let { model, view, address, actions }: DashboardProps & { address: DashboardAddress; actions?: Snippet } = $props();
 
   const uid = $props.id();
 
@@ -124,6 +125,7 @@
           {#if hasMarks}
             <button class="button" aria-haspopup="dialog" onclick={() => (dialog = 'export')}>{m.grades_save()}</button>
           {/if}
+          {@render actions?.()}
           {#if showsMarks}
             <MoreMenu label={m.book_more()}>
               {#if !hidden.names}<NamesSwitch />{/if}

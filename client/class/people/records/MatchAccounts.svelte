@@ -26,9 +26,17 @@
 
   const accounts = $derived(waiting.answer?.accounts.toSorted(byName));
   const students = $derived((records.all ?? []).toSorted(byName));
-  const accountsOf = (id: string) => students.find(({ record }) => record === id)?.accounts;
 
-  function groupsFor({ fits }: WaitingAccountView) {
+  /** The student's accounts of the same kind as this one, which matching it would untie. */
+  function rivalsOf({ fromLms }: WaitingAccountView, id: string): readonly string[] | undefined {
+    const { accounts: labels, lmsId } = students.find(({ record }) => record === id) ?? {};
+    if (!fromLms) return labels;
+    return lmsId === undefined ? undefined : [m.lms_account()];
+  }
+
+  function groupsFor(account: WaitingAccountView) {
+    const { fits } = account;
+    const isFree = ({ record }: RecordView): boolean => rivalsOf(account, record) === undefined;
     const options = (isIn: (student: RecordView) => boolean) =>
       students.filter(isIn).map(({ record, name, email, id, username }) => ({
         value: record,
@@ -37,8 +45,8 @@
     const isOther = ({ record }: RecordView): boolean => !fits.includes(record);
     return [
       { label: m.waiting_fits(), options: options((one) => !isOther(one)) },
-      { label: m.waiting_free(), options: options((one) => isOther(one) && one.accounts === undefined) },
-      { label: m.waiting_taken(), options: options((one) => isOther(one) && one.accounts !== undefined) },
+      { label: m.waiting_free(), options: options((one) => isOther(one) && isFree(one)) },
+      { label: m.waiting_taken(), options: options((one) => isOther(one) && !isFree(one)) },
     ];
   }
 
@@ -55,13 +63,17 @@
     <Fault of={refusal ?? waiting.refusal ?? records.refusal} />
     <ul class="stack-1 one-column">
       {#each accounts ?? [] as account (account.person)}
-        {const { person, name, label, verified, fits } = $derived(account)}
+        {const { person, name, label, verified, fromLms, fits } = $derived(account)}
         <li class="stack-2 ruled">
           <div class="breaks">
             <h3 class="heading-3"><bdi>{name}</bdi></h3>
             <p>
               {#if label !== name}<bdi>{label}</bdi>{/if}
-              {#if !verified}<span class="chip soft-away">{m.waiting_unverified()}</span>{/if}
+              {#if fromLms}
+                <span class="chip">{m.lms_waiting_from()}</span>
+              {:else if !verified}
+                <span class="chip soft-away">{m.waiting_unverified()}</span>
+              {/if}
             </p>
             {#if verified}<p class="small muted">{m.waiting_why({ count: fits.length })}</p>{/if}
           </div>
@@ -70,16 +82,16 @@
             button={m.waiting_match()}
             groups={groupsFor(account)}
             onpick={(record: string) =>
-              void run({ type: 'match', person, record, replace: accountsOf(record) !== undefined })
+              void run({ type: 'match', person, record, replace: rivalsOf(account, record) !== undefined })
             }
           >
             {#snippet effect(record: string)}
-              {const held = $derived(accountsOf(record))}
+              {const held = $derived(rivalsOf(account, record))}
               {#if held}<p class="small bold breaks">{m.waiting_replaces({ labels: listed(held) })}</p>{/if}
             {/snippet}
           </PickForm>
           <div class="wrap-2">
-            {#if !view.rosterOnly}
+            {#if fromLms || !view.rosterOnly}
               <button class="button" onclick={() => void run({ type: 'add', person })}>{m.waiting_add()}</button>
             {/if}
             <button class="button" onclick={() => void run({ type: 'decline', person })}>{m.waiting_decline()}</button>

@@ -10,7 +10,7 @@ const ROLES: Readonly<Record<TeamRole, () => string>> = {
   owner: m.team_owner,
 };
 
-export function positionWords({ role, sections }: Teacher): string {
+export function positionWords({ role, sections }: Omit<Teacher, 'id'>): string {
   return [ROLES[role](), ...(sections === null ? [] : [sections.join(m.list_comma())])].join(' · ');
 }
 

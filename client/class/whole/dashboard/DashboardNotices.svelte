@@ -7,9 +7,10 @@
   import NamesSwitch from '../../base/parts/NamesSwitch.svelte';
   import DeviceNotices from '../../marks/flags/DeviceNotices.svelte';
   import OutageNotices from '../../homework/OutageNotices.svelte';
+  import WaitingTeachers from '../../lms/WaitingTeachers.svelte';
   import MatchAccounts from '../../people/records/MatchAccounts.svelte';
 
-  /** What awaits the instructor on every tab: limits that are near, moved deadlines, flagged marks, and campus accounts to match. */
+  /** What awaits the instructor on every tab: limits that are near, moved deadlines, flagged marks, and accounts that wait. */
   let { model, view }: DashboardProps = $props();
   const SENTENCES = {
     size: m.near_limit_size,
@@ -23,8 +24,22 @@
   /** A dismissed warning comes back once its limit is reached, or when the page is loaded again. */
   const keyOf = ({ limit, assignment, used, most }: LimitWarning): string => `${limit} ${assignment} ${used >= most}`;
   let dismissed = $state.raw<readonly string[]>([]);
-  let isMatching = $state(false);
+  let opened = $state<'students' | 'teachers' | null>(null);
 </script>
+
+<!-- The notice names nobody, because students may see the screen. -->
+{#snippet waiting(words: string, button: string, who: typeof opened)}
+  <Notice icon="person">
+    {words}
+    {#snippet action()}
+      {#if hidden.names}
+        <NamesSwitch />
+      {:else}
+        <button class="button" aria-haspopup="dialog" onclick={() => (opened = who)}>{button}</button>
+      {/if}
+    {/snippet}
+  </Notice>
+{/snippet}
 
 <div class="screen-only" role="status">
   {#each view.warnings.filter((one) => !dismissed.includes(keyOf(one))) as warning (keyOf(warning))}
@@ -33,19 +48,13 @@
     </Notice>
   {/each}
   <OutageNotices {model} {view} />
-  <!-- The notice names nobody, because students may see the screen. -->
   {#if view.waitingAccounts !== undefined}
-    <Notice icon="person">
-      {m.waiting_notice({ count: view.waitingAccounts })}
-      {#snippet action()}
-        {#if hidden.names}
-          <NamesSwitch />
-        {:else}
-          <button class="button" aria-haspopup="dialog" onclick={() => (isMatching = true)}>{m.waiting_open()}</button>
-        {/if}
-      {/snippet}
-    </Notice>
+    {@render waiting(m.waiting_notice({ count: view.waitingAccounts }), m.waiting_open(), 'students')}
+  {/if}
+  {#if view.course && view.course.teachers > 0 && model.may('owner')}
+    {@render waiting(m.lms_teachers_notice({ count: view.course.teachers }), m.students_review(), 'teachers')}
   {/if}
 </div>
 <DeviceNotices {model} {view} />
-{#if isMatching}<MatchAccounts {model} {view} onclose={() => (isMatching = false)} />{/if}
+{#if opened === 'students'}<MatchAccounts {model} {view} onclose={() => (opened = null)} />{/if}
+{#if opened === 'teachers'}<WaitingTeachers {model} {view} onclose={() => (opened = null)} />{/if}

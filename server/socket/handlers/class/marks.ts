@@ -45,7 +45,7 @@ import { playersIn } from './meetings.ts';
 import { EVERY_COLUMN, type MarkChange } from '#shared/class/people/records/mark-history.ts';
 
 /** One student's part of a column or a week takes about this share of the time that reading an event does. */
-const CELL_WEIGHT = 1 / 4;
+export const CELL_WEIGHT = 1 / 4;
 
 export const MARKS_HANDLERS = {
   marks: asInstructor(async (classroom, { scope }, { sees, deps }) => {
@@ -268,7 +268,7 @@ async function evidenceOf(
   return { ok: true, ...view, standings, ...(earlierSum && { earlierSum }) };
 }
 
-async function gradebookIn(classroom: Classroom, own?: StudentRecord): Promise<UnfilledGradebook> {
+export async function gradebookIn(classroom: Classroom, own?: StudentRecord): Promise<UnfilledGradebook> {
   const { marker, attempts, term, personalData } = classroom;
   await marker.catchUp();
   for (const i of classroom.state.assignments.keys()) await attempts.completeOldResults(i + 1);

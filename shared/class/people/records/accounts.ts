@@ -1,12 +1,14 @@
 /**
  * Maps campus accounts to students (ADR 56). An account is tied to a personal link, and signing in yields that link. It
- * is matched to the roster once, by the identifiers that its provider vouches for, and never by its name.
+ * is matched to the roster once, by the identifiers that its provider vouches for, and never by its name. An account in an
+ * LMS vouches for none, so it is tied to the roster entry that has its `lmsId`, which only the instructor gives it (ADR 75).
  */
-import type { CampusUser, RecordId } from '../../base/people.ts';
-import { recordOf, recordsIn, withRecords, type Register, type StoredRecord, type StudentRecord } from './records.ts';
+import type { CampusUser, Joined, RecordId } from '../../base/people.ts';
+import { dormantRecords, personalLinkOf, recordOf, recordsIn, withRecords, type Register, type StoredRecord, type StudentRecord } from './records.ts';
 import { IDENTIFIERS, type RosterEntry } from '../roster/roster.ts';
 
-export interface WaitingAccountView extends Omit<CampusUser, 'identifiers'> {
+export interface WaitingAccountView extends Omit<CampusUser, 'identifiers' | 'listing'> {
+  readonly fromLms?: true;
   /** Whether `label` is vouched for. */
   readonly verified: boolean;
   /** The students on the roster who have one of its identifiers. */
@@ -29,8 +31,40 @@ function fitting(register: Register, account: CampusUser): readonly StudentRecor
   return recordsIn(register).filter(({ listed }) => identifies(account, listed?.entry));
 }
 
-export function linkOfPerson({ stored }: Register, person: string): string | null {
-  return [...stored.values()].find(({ account }) => account?.person === person)?.link ?? null;
+/** An LMS account as if its identifiers were vouched for, which is good enough for a suggestion. */
+function asVouched(account: CampusUser): CampusUser {
+  const { id, email } = account.listing ?? {};
+  const suggested = [id, email].flatMap((value) => (value ? [{ value }] : []));
+  return { ...account, identifiers: [...account.identifiers, ...suggested] };
+}
+
+export function recordWithLmsId(register: Register, lmsId: string | undefined): StudentRecord | null {
+  if (lmsId === undefined) return null;
+  const isTied = ({ parts }: StudentRecord): boolean => parts.some(({ entry }) => entry?.lmsId === lmsId);
+  return recordsIn(register).find(isTied) ?? dormantRecords(register).find(isTied) ?? null;
+}
+
+export function linkOfAccount(register: Register, { person, listing }: CampusUser): string | null {
+  const listed = recordWithLmsId(register, listing?.lmsId);
+  if (listed !== null) return personalLinkOf(listed);
+  return [...register.stored.values()].find(({ account }) => account?.person === person)?.link ?? null;
+}
+
+/** Ties an LMS account to a student, who joins the roster if they aren't on it. Without `record`, they are a new student. */
+export function withListing(register: Register, record: StudentRecord | null, account: CampusUser, now: Joined): Register {
+  const { name, person, listing } = account;
+  if (listing === undefined) return register;
+  const numbered = register.numbered + Number(record === null);
+  const own: StoredRecord = record?.parts[0] ?? { id: `r${numbered}`, pseudonyms: [], joined: now };
+  const entry = own.entry ? { ...own.entry, lmsId: listing.lmsId } : { name, username: null, ...listing };
+  const line = own.line ?? Math.max(-1, ...[...register.stored.values()].map((one) => one.line ?? -1)) + 1;
+  const tied = withRecords({ ...register, numbered }, [{ ...own, entry, line }]);
+  return withoutWaiting(tied, (one) => one.person === person);
+}
+
+/** An LMS account stops waiting as soon as the course's roster brings it in. */
+export function waitingIn(register: Register): readonly CampusUser[] {
+  return register.waiting?.filter(({ listing }) => recordWithLmsId(register, listing?.lmsId) === null) ?? [];
 }
 
 export function hasAccount({ parts }: StudentRecord): boolean {
@@ -78,12 +112,15 @@ export function withoutWaiting(register: Register, isGone: (account: CampusUser)
 /** Deleting a student also deletes the waiting accounts that have their identifiers. */
 export function withoutWaitingFor(register: Register, id: RecordId): Register {
   const parts = recordOf(register, id)?.parts ?? [];
-  return withoutWaiting(register, (account) => parts.some(({ entry }) => identifies(account, entry)));
+  return withoutWaiting(register, (account) =>
+    parts.some(({ entry }) => identifies(asVouched(account), entry) || (account.listing && account.listing.lmsId === entry?.lmsId)),
+  );
 }
 
 export function waitingAccountViews(register: Register): readonly WaitingAccountView[] {
-  return (register.waiting ?? []).map((account) => {
-    const { identifiers, ...shown } = account;
-    return { ...shown, verified: identifiers.length > 0, fits: fitting(register, account).map(({ id }) => id) };
+  return waitingIn(register).map((account) => {
+    const { identifiers, listing, ...shown } = account;
+    const fits = fitting(register, asVouched(account)).map(({ id }) => id);
+    return { ...shown, ...(listing && { fromLms: true }), verified: identifiers.length > 0, fits };
   });
 }

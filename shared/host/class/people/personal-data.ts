@@ -85,6 +85,7 @@ export class PersonalData {
   readonly #code: string;
   readonly #log: PeopleLog;
   readonly #presence: ClassPresence;
+  readonly #hooks: PeopleHooks;
   readonly #deps: ClassDeps;
   /** Serialises the writes, so that an upload cannot overwrite a newer record. */
   readonly #inTurn = oneAtATime();
@@ -106,6 +107,7 @@ export class PersonalData {
     this.typed = new NameIndex(names);
     this.#code = code;
     this.#presence = presence;
+    this.#hooks = hooks;
     this.#deps = deps;
     this.#rows = roster;
     const stored = registerFromRows(roster, pseudonymsIn(state, hooks.homeworkPseudonyms()), this.of);
@@ -247,6 +249,7 @@ export class PersonalData {
       this.#register = this.#register === before ? next : edit(this.#register);
       await this.#write(this.#register);
       this.#changed();
+      await this.#hooks.afterEdit(before, this.#register);
     });
   }
 

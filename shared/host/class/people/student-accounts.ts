@@ -1,8 +1,10 @@
-/** Links campus accounts to the students of a running class, and queues unmatched accounts for the instructor's decision. */
+/** Links campus and LMS accounts to the students of a running class, and queues unmatched accounts for the instructor's decision. */
 import {
   soleMatchingRecord,
   hasAccount,
-  linkOfPerson,
+  linkOfAccount,
+  recordWithLmsId,
+  withListing,
   findWaitingAccount,
   withAccount,
   withNewRecord,
@@ -10,7 +12,7 @@ import {
   withWaiting,
 } from '#shared/class/people/records/accounts.ts';
 import type { CampusUser, RecordId } from '#shared/class/base/people.ts';
-import { recordOf, recordWithLink, withRecords, type Register } from '#shared/class/people/records/records.ts';
+import { recordOf, recordWithLink, rosterOf, withNewLinks, withRecords, type Register } from '#shared/class/people/records/records.ts';
 import { MAX_NAMES, tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
@@ -44,7 +46,9 @@ export class StudentAccounts {
   async linkFor(account: CampusUser, again: boolean, newLink: string): Promise<string | null | Refused> {
     const { person } = account;
     const edit = (register: Register): Register => {
-      if (linkOfPerson(register, person) !== null) return register;
+      if (linkOfAccount(register, account) !== null) return register;
+      const listed = recordWithLmsId(register, account.listing?.lmsId);
+      if (listed !== null) return withNewLinks(register, [listed], () => newLink);
       const match = soleMatchingRecord(register, account);
       if (match !== null) return withAccount(register, match.parts[0], account, newLink);
       const isFull = (register.waiting?.length ?? 0) >= MAX_NAMES;
@@ -56,7 +60,7 @@ export class StudentAccounts {
       edit(this.#personalData.register) === this.#personalData.register ? null : await this.#enrolment.edit(edit);
     if (refusal !== null) return refusal;
     const { register } = this.#personalData;
-    const link = linkOfPerson(register, person);
+    const link = linkOfAccount(register, account);
     if (link !== null || findWaitingAccount(register, person) !== null) return link;
     return refused(again ? 'account-declined' : 'class-full');
   }
@@ -65,6 +69,7 @@ export class StudentAccounts {
     return this.#inTurn(async () => {
       const account = findWaitingAccount(this.#personalData.register, command.person);
       if (account === null) return refused('changed-meanwhile');
+      if (account.listing !== undefined && command.type !== 'decline') return this.#list(account, command, newLink);
       switch (command.type) {
         case 'match':
           return this.#match(account, command.record, command.replace === true, newLink);
@@ -76,6 +81,26 @@ export class StudentAccounts {
           );
       }
     });
+  }
+
+  /** Ties an LMS account to a student's roster entry, or to a new one. */
+  async #list(account: CampusUser, command: WaitingCommand, newLink: () => string): Promise<Refused | null> {
+    const { record: id = '', replace = false } = command.type === 'match' ? command : {};
+    const found = this.#personalData.recordOf(id);
+    if (command.type === 'match' && found === null) return refused('unknown-student');
+    if (!found?.listed && rosterOf(this.#personalData.register).length >= MAX_NAMES) return refused('roster-full', { most: MAX_NAMES });
+    const isTied = found?.parts[0].entry?.lmsId !== undefined;
+    if (isTied && !replace) return refused('changed-meanwhile');
+    const refusal = isTied ? await this.#enrolment.replaceLink(found.id, newLink) : null;
+    const now = this.#admission.joinedNow();
+    return (
+      refusal ??
+      this.#enrolment.tryEdit(({ register }) => {
+        const record = recordOf(register, id);
+        const hasChanged = recordWithLmsId(register, account.listing?.lmsId) !== null || record?.id !== found?.id;
+        return hasChanged ? 'changed-meanwhile' : withListing(register, record, account, now);
+      })
+    );
   }
 
   /** Links the account to a student. Replacing another account needs a new personal link, because that account has the old one. */

@@ -2,7 +2,7 @@
  * Ties campus accounts to members of the teaching team (ADR 56). A tie is an extra token of that member, which the log
  * revokes with their link. The rows here only point to that token, so a row without its token has no effect.
  */
-import { OWNER, type Teacher } from '#shared/class/people/team.ts';
+import { hasRole, OWNER, type Teacher } from '#shared/class/people/team.ts';
 import type { TeacherId } from '#shared/class/base/people.ts';
 import type { PeopleState } from '#shared/class/people/types.ts';
 import { teacherByToken } from '#shared/class/people/students.ts';
@@ -15,8 +15,8 @@ import type { PeopleLog } from './types.ts';
 export interface AccountTie {
   readonly person: string;
   readonly label: string;
-  /** The token is derived from this and the account, so the store doesn't hold it. */
-  readonly salt: string;
+  /** The token is derived from this and the account, so the store doesn't hold it. An LMS account has none: each of its browsers gets a random token. */
+  readonly salt?: string;
   /** The hash of the token. */
   readonly link: string;
 }
@@ -39,11 +39,18 @@ export class TeamAccounts {
     });
   }
 
-  /** Has no effect if this person is tied to this member already. `seen`: a state in which the sender was that member. */
+  /** The account's tie to the member with the highest role. */
+  async bestTieOf(person: string): Promise<(AccountTie & { readonly teacher: Teacher }) | undefined> {
+    const ties = (await this.ties()).filter((tie) => tie.person === person);
+    return ties.find(({ teacher }) => ties.every((other) => hasRole(teacher, other.teacher.role)));
+  }
+
+  /** Has no effect if this campus account is tied to this member already. `seen`: a state in which the sender was that member. */
   tie(id: TeacherId, tie: AccountTie, seen: PeopleState): Promise<Refused | null> {
     const { code } = this.#log;
     return this.#inTurn(async () => {
-      if ((await this.ties()).some(({ teacher, person }) => teacher.id === id && person === tie.person)) return null;
+      const isTied = (await this.ties()).some(({ teacher, person }) => teacher.id === id && person === tie.person);
+      if (isTied && tie.salt !== undefined) return null;
       await this.#store.setName(teamAccountsStream(code), tie.link, JSON.stringify(tie));
       await this.#store.setName(personStream(tie.person), code, code);
       // If the member's link was revoked meanwhile, the new token must not give them access.

@@ -2,7 +2,7 @@
 import { firstStepRefusal } from '#shared/class/meetings/steps/table.ts';
 import { findProtocol } from '#shared/engine/game/protocol-id.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
-import { classStream } from '../../base/stream-names.ts';
+import { classStream, courseStream } from '../../base/stream-names.ts';
 import type { InternalClassCommand } from '#shared/class/whole/types.ts';
 import type { ClassSettings } from '#shared/class/meetings/rooms/types.ts';
 import { presetAgendas, type StoredStep } from '#shared/class/meetings/agenda/agenda.ts';
@@ -169,7 +169,7 @@ export class Classes extends Registry<Classroom> {
     const log = await emptyLogAfter(this.#deps, past);
     const people = past ? await personalDataOfPast(store, past) : { names: new Map(), roster: new Map() };
     const code = await this.#deps.freeCode();
-    const classroom = this.add(this.#build(code, { ...log, ...people, reasons: [] }));
+    const classroom = this.add(this.#build(code, { ...log, ...people, reasons: [], course: new Map() }));
     const trialEnds = kind === 'trial' ? wallTime() + DAY_MS : undefined;
     const refusal = await new Promise<Refused | null>((resolve) => {
       classroom.runInternal({ type: 'open', code, link, rehearsal: kind !== 'real', trialEnds, ...opening }, resolve);
@@ -192,11 +192,12 @@ export class Classes extends Registry<Classroom> {
   }
 
   async #load(code: string): Promise<Classroom | null> {
-    const { limits } = this.#deps;
+    const { store, limits } = this.#deps;
     const stored = await readClass(this.#deps, code);
     if (stored === null) return null;
     const personalData = await readPersonalData(this.#deps, code, pseudonymsIn(stored.state, peopleIn(stored.state)));
-    const classroom = this.#build(code, { ...stored, ...personalData, reasons: await readReasons(this.#deps, code) });
+    const course = await store.names(courseStream(code));
+    const classroom = this.#build(code, { ...stored, ...personalData, course, reasons: await readReasons(this.#deps, code) });
     await classroom.downtime.catchUp();
     // Without its snapshot, a class may count as full. Its first request then waits until a new snapshot frees the space.
     const isShort = classroom.size() > limits.classLog / 2;

@@ -68,6 +68,7 @@ import { shownAgenda, shownSteps } from '#shared/class/meetings/agenda/shown-age
 import { upgradeAgenda } from '#shared/class/whole/agenda-upgrade.ts';
 import { isAnswerSecret } from '#shared/class/meetings/discussion/open-discussion.ts';
 import { ClassDowntime } from './downtime.ts';
+import { ConnectedCourse } from '../lms/connected-course.ts';
 import { Recaps } from '../recap/recaps.ts';
 import { deviceViews } from '#shared/class/marks/whose-work/conflicts.ts';
 import { joinedNow } from '#shared/class/marks/joining.ts';
@@ -80,7 +81,7 @@ import { TeamAccess } from '../meetings/team-access.ts';
 import type { MarksDecision } from '#shared/class/marks/types.ts';
 import { workLookupOf } from '#shared/class/homework/work-lookup.ts';
 
-export type LoadedClass = StoredLog & StoredPersonalData & { readonly reasons: readonly StoredReason[] };
+export type LoadedClass = StoredLog & StoredPersonalData & { readonly reasons: readonly StoredReason[]; readonly course: ReadonlyMap<string, string> };
 
 export class Classroom implements RegistryItem {
   readonly code: string;
@@ -100,6 +101,7 @@ export class Classroom implements RegistryItem {
   readonly ownerTokens: OwnerTokens;
   readonly teamAccounts: TeamAccounts;
   readonly studentAccounts: StudentAccounts;
+  readonly course: ConnectedCourse;
   readonly pictures: ClassPictures;
   readonly term: TermTracker;
   readonly downtime: ClassDowntime;
@@ -139,6 +141,7 @@ export class Classroom implements RegistryItem {
       joinedNow: () => joinedNow(log.decided, deps.wallTime()),
       workLookup: () => workLookupOf(log.decided),
       hasHandedIn: (record) => deviceViews(log.decided, record).some(({ work }) => work.length > 0),
+      afterEdit: (before, after) => this.course.forgetGone(before, after),
       settleAttempt: (room) => {
         const attempt = log.state.attempts.get(room.code);
         return attempt === undefined ? null : this.attempts.settle(room, attempt);
@@ -149,6 +152,7 @@ export class Classroom implements RegistryItem {
     this.presence = presence;
     this.#deps = deps;
     this.#log = log;
+    this.course = new ConnectedCourse(log, presence, deps.store, past.course);
     this.personalData = new PersonalData(log, presence, hooks, deps, past);
     this.reasons = new ClassReasons(log, presence, deps, past.reasons);
     this.#rooms = new ClassRooms(log, this.personalData, presence, hooks, deps);

@@ -46,7 +46,7 @@ export async function summariseClass(deps: ReadingDeps, code: string): Promise<S
       name: state.name ?? null,
       students: recordsIn(register).length,
       colleagues,
-      accounts: ties.map(({ label }) => label),
+      accounts: [...new Set(ties.map(({ label }) => label))],
     },
   };
 }

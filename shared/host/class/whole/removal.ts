@@ -4,6 +4,7 @@ import type { Store } from '../../base/store.ts';
 import { classStream, reasonsStream, roomStream, rosterStream, sessionStream } from '../../base/stream-names.ts';
 import { inSteps } from '../../base/time-slicing.ts';
 import { removeCaches, type ReadingDeps } from './snapshots.ts';
+import { removeCourse } from '../lms/connected-course.ts';
 import { releasePictures } from '../material/pictures.ts';
 import { removeAccountTies } from '../people/team-accounts.ts';
 
@@ -12,6 +13,7 @@ export async function removeClass(store: Store, code: string, scopes: readonly S
   // The pictures, account links, caches and reasons are removed first, because they can only be found through the class's log.
   await releasePictures(store, code);
   await removeAccountTies(store, code, () => false);
+  await removeCourse(store, code);
   await removeCaches(store, code, scopes);
   await store.remove(reasonsStream(code));
   await store.remove(classStream(code));

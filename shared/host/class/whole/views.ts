@@ -1,4 +1,6 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
+import type { ConnectedCourse } from '../lms/connected-course.ts';
+import { waitingIn } from '#shared/class/people/records/accounts.ts';
 import type { ClassProtocols } from '#shared/class/base/protocol.ts';
 import { correctionsIn } from '#shared/class/marks/keys/answer-keys.ts';
 import { scopeKey, workIn } from '#shared/class/evidence/evidence.ts';
@@ -76,6 +78,7 @@ interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | '
   readonly agenda: ShownAgenda;
   readonly personalData: PersonalData;
   readonly reasons: ClassReasons;
+  readonly course: ConnectedCourse;
   readonly presence: ClassPresence;
   readonly hints: SentHints;
   readonly unreadable: ReadonlySet<string>;
@@ -120,6 +123,8 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   const discussion = dashboardDiscussion(withCountedVotes(state, personalData.register));
   const battles = battlesResult(protocols, state, personalData.register);
   const sealed = sealedMeetings(state, personalData.register);
+  const waiting = waitingIn(personalData.register).length;
+  const course = classroom.course.view;
   const unlisted =
     personalData.roster.length === 0 ? 0 : recordsIn(personalData.register).filter(({ listed }) => !listed).length;
   const work = workIn(state.portfolio, { meeting: state.sitting });
@@ -247,7 +252,8 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
       requests: deletionRequests(state).size,
       unlisted,
     },
-    ...(personalData.register.waiting?.length && { waitingAccounts: personalData.register.waiting.length }),
+    ...(waiting > 0 && { waitingAccounts: waiting }),
+    ...(course && { course }),
     linksOnly: state.linksOnly,
     rosterOnly: state.listedOnly,
     recoverable: state.passphrase !== '',

@@ -11,6 +11,7 @@
   import { positionWords, teacherName } from '#client/class/people/team/team-words.ts';
   import TeamCard from '#client/class/people/team/TeamCard.svelte';
   import NameField from '#client/class/base/parts/NameField.svelte';
+  import CourseCard from '#client/class/lms/CourseCard.svelte';
   import NextTerm from '#client/class/material/NextTerm.svelte';
   import ClassLessons from '#client/class/meetings/lessons/ClassLessons.svelte';
   import DeleteClass from './DeleteClass.svelte';
@@ -61,6 +62,7 @@
 {#snippet nextTerm()}<NextTerm {model} {view} />{/snippet}
 {#snippet link()}<OwnLink {credential} {view} {model} {oncredential} />{/snippet}
 {#snippet account()}<OwnAccount {model} {credential} />{/snippet}
+{#snippet course()}<CourseCard {model} title={view.course?.title ?? ''} />{/snippet}
 {#snippet team()}<TeamCard {model} {view} />{/snippet}
 {#snippet retention()}<Retention {model} {view} />{/snippet}
 {#snippet deletion()}<DeleteClass {model} code={view.code} />{/snippet}
@@ -72,6 +74,7 @@
     {@render part(m.dashboard_tab_marks(), grading)}
   {/if}
   {#if HAS_SIGN_IN && rehearsalOf(view) === undefined}{@render part(m.sign_in_title(), account)}{/if}
+  {#if view.course}{@render part(m.lms_heading(), course)}{/if}
   {#if owns}
     {@render part(m.dashboard_access(), link)}
     {@render part(m.team_heading(), team)}

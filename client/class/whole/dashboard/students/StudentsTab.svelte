@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import { m } from '#messages';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
-  import type { DashboardAddress } from '#client/class/base/dashboard-address.ts';
+  import { ROSTER_QUERY, type DashboardAddress } from '#client/class/base/dashboard-address.ts';
   import { hidden } from '#client/class/base/hidden.svelte.ts';
   import MoreMenu from '#client/class/base/parts/MoreMenu.svelte';
   import NamesSwitch from '#client/class/base/parts/NamesSwitch.svelte';
@@ -18,11 +18,11 @@
 
   // A notice above the tab may ask for some students while another page covers the table.
   $effect.pre(() => {
-    void address.filter;
-    page = null;
+    page = mayEdit && address.filter === ROSTER_QUERY.show ? 'roster' : null;
   });
 
   async function showTable(): Promise<void> {
+    if (address.filter === ROSTER_QUERY.show) address.showStudents();
     page = null;
     await tick();
     document.getElementById(uid)?.focus();

@@ -1,6 +1,6 @@
 /** Handlers for campus sign-in, which yields an instructor's token or a student's personal link (ADR 56). */
 import type { ClassState } from '#shared/class/whole/types.ts';
-import { hasRole, OWNER } from '#shared/class/people/team.ts';
+import { OWNER } from '#shared/class/people/team.ts';
 import type { TeacherId } from '#shared/class/base/people.ts';
 import { waitingAccountViews } from '#shared/class/people/records/accounts.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
@@ -35,7 +35,8 @@ export const SIGN_IN_HANDLERS = {
     const refusal = who === null || 'ok' in who ? who : await tie(classroom, by, who, state);
     if (refusal !== null) return refusal;
     const ties = await classroom.teamAccounts.ties();
-    return { ok: true, labels: ties.filter(({ teacher }) => teacher.id === by).map(({ label }) => label) };
+    const own = ties.filter(({ teacher, salt }) => teacher.id === by && salt !== undefined);
+    return { ok: true, labels: own.map(({ label }) => label) };
   }),
 
   accountClasses: async ({ deps }, { proof }) => {
@@ -43,10 +44,9 @@ export const SIGN_IN_HANDLERS = {
     if ('ok' in who) return who;
     const classes: AccountClass[] = [];
     for (const classroom of await deps.classes.tiedTo(who.account.person)) {
-      const ties = (await classroom.teamAccounts.ties()).filter(({ person }) => person === who.account.person);
-      const best = ties.find(({ teacher }) => ties.every((other) => hasRole(teacher, other.teacher.role)));
+      const { salt } = (await classroom.teamAccounts.bestTieOf(who.account.person)) ?? {};
       const { code, name } = classroom.state;
-      if (best !== undefined) classes.push({ code, token: deriveToken(who, best.salt), ...(name && { name }) });
+      if (salt !== undefined) classes.push({ code, token: deriveToken(who, salt), ...(name && { name }) });
     }
     return { ok: true, classes };
   },
