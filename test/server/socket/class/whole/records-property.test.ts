@@ -1,7 +1,8 @@
 /** Whatever happens to a class, no mark is lost, doubled or given to someone else, and every export agrees with the gradebook. */
 import Papa from 'papaparse';
 import { expect, test, vi } from 'vitest';
-import { columnTitle, gradeFile, gradeItemTitle } from '#client/class/marks/exports/grade-files.ts';
+import { gradeFile } from '#client/class/marks/exports/grade-files.ts';
+import { columnTitle, gradeItemTitle } from '#shared/class/marks/column-titles.ts';
 import { readMarks } from '#client/class/marks/uploads/marks-sheet.ts';
 import { matchMarks } from '#client/class/marks/uploads/match-marks.ts';
 import { newToken } from '#server/system/random-ids.ts';

@@ -1,0 +1,218 @@
+import { generateKeyPairSync } from 'node:crypto';
+import { UnsecuredJWT, decodeJwt } from 'jose';
+import { describe, expect, test } from 'vitest';
+import { CLAIM } from '#server/lms/names.ts';
+import { removeRegistration } from '#server/lms/platforms.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { rosterStream } from '#shared/host/base/stream-names.ts';
+import { instructorAt } from '../../support/live-class.ts';
+import { ADA, BOB, connectedClass, RAVI, registeredClass, TOVE } from '../../support/lms-class.ts';
+import { person } from '../../support/stand-in-lms.ts';
+import { accepted, entry } from '../../support/term-class.ts';
+
+const COPY = { [CLAIM.context]: { id: '9', title: 'Distributed Systems' } };
+
+describe('a launch that isn’t genuine gets no proof', () => {
+  test.each([
+    ['another deployment', { [CLAIM.deployment]: '2' }, 'bad-launch'],
+    ['another kind of message', { [CLAIM.messageType]: 'LtiDeepLinkingRequest' }, 'bad-launch'],
+    ['another version', { [CLAIM.version]: '1.1' }, 'bad-launch'],
+    ['another nonce', { nonce: 'other' }, 'bad-launch'],
+    ['a second audience', { aud: ['client-1', 'other'] }, 'bad-launch'],
+    ['another authorised party', { azp: 'other' }, 'bad-launch'],
+    ['no user', { sub: undefined }, 'bad-launch'],
+    ['no course', { [CLAIM.context]: undefined }, 'bad-launch'],
+    ['no expiry', { exp: undefined }, 'bad-launch'],
+    ['another issuer', { iss: 'https://other.example' }, 'unknown-lms'],
+    ['another client', { aud: 'other' }, 'unknown-lms'],
+    ['only a role in the institution', { [CLAIM.roles]: ['http://purl.imsglobal.org/vocab/lis/v2/institution/person#Instructor'] }, 'no-course-role'],
+    ['Canvas’s test student', { [CLAIM.roles]: ['Learner', 'http://purl.imsglobal.org/vocab/lti/system/person#TestUser'] }, 'no-course-role'],
+  ])('%s', async (_, changes, code) => {
+    const { ask, posted } = await registeredClass();
+    expect(await ask('finishLaunch', await posted(TOVE, changes))).toEqual({ ok: false, code, params: {} });
+  });
+
+  test('another key, no signature, or no token at all', async () => {
+    const { ask, posted } = await registeredClass();
+    const forged = await posted(TOVE, {}, generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey);
+    for (const idToken of [forged.idToken, new UnsecuredJWT(decodeJwt(forged.idToken)).encode(), 'a.b.c', ''])
+      expect((await ask('finishLaunch', { ...forged, idToken })).code).toBe('bad-launch');
+  });
+
+  test('one that another browser finishes, which doesn’t spend it', async () => {
+    const { ask, posted } = await registeredClass();
+    const [own, other] = [await posted(ADA), await posted(BOB)];
+    for (const stolen of [{ ...own, flow: other.flow }, { ...other, idToken: own.idToken }])
+      expect((await ask('finishLaunch', stolen)).code).toBe('bad-launch');
+    accepted(await ask('finishLaunch', own));
+  });
+
+  test('one that is replayed, at once or after a restart, or has expired', async () => {
+    const { term, ask, posted } = await registeredClass();
+    const [used, late] = [await posted(ADA), await posted(ADA)];
+    const answers = await Promise.all([1, 2].map(() => ask('finishLaunch', used)));
+    expect(answers.filter(({ ok }) => ok)).toHaveLength(1);
+    await term.restart();
+    expect((await ask('finishLaunch', used)).code).toBe('stale-launch');
+    term.now += 121_000;
+    expect((await ask('finishLaunch', late)).code).toBe('stale-launch');
+  });
+});
+
+test('a proof opens nothing once it is altered, is an hour old, or its platform has been removed', async () => {
+  const { term, code, ask, launch } = await connectedClass();
+  const { proof } = await launch(ADA);
+  const [flow, content] = proof.split('.');
+  const promoted = Buffer.from(content, 'base64url').toString().replace('"student"', '"teacher"');
+  const enter = async (one) => (await ask('enterCourse', { code, proof: one })).code;
+  expect(await enter(`${flow}.${Buffer.from(promoted).toString('base64url')}`)).toBe('stale-launch');
+  term.now += 3_600_000;
+  expect(await enter(proof)).toBe('stale-launch');
+  const fresh = await launch(ADA);
+  await removeRegistration(term.store, 'LMS234');
+  expect(await enter(fresh.proof)).toBe('unknown-lms');
+});
+
+describe('a course and its class', () => {
+  test('only a teacher’s launch connects them, and a copy of the course doesn’t open that class', async () => {
+    const { term, code, ask, launch, connect } = await registeredClass();
+    expect((await connect({}, ADA)).code).toBe('no-course-role');
+    expect(await launch(ADA)).toMatchObject({ role: 'student', code: null });
+    accepted(await connect());
+    await term.restart();
+    expect([(await launch(ADA)).code, (await term.desk()).course]).toEqual([code, { title: 'Distributed Systems', teachers: 0 }]);
+    const copied = await launch(TOVE, COPY);
+    expect([copied.code, (await ask('enterCourse', { code, proof: copied.proof })).code]).toEqual([null, 'no-course']);
+    expect((await connect(COPY)).code).toBe('class-connected');
+  });
+
+  test('a second class gets the course only once the first has let it go', async () => {
+    const { term, teach, launch } = await connectedClass();
+    const other = instructorAt(term);
+    const code = await other.openClass();
+    const command = { type: 'connect', proof: (await launch(TOVE)).proof };
+    expect((await other.request('course', { command })).code).toBe('course-taken');
+    accepted(await teach('course', { command: { type: 'disconnect' } }));
+    expect([(await launch(ADA)).code, (await term.desk()).course]).toEqual([null, undefined]);
+    accepted(await other.request('course', { command }));
+    expect((await launch(ADA)).code).toBe(code);
+    accepted(await other.request('deleteClass', { code }));
+    expect([(await launch(ADA)).code, (await term.store.names(`course/${code}`)).size]).toEqual([null, 0]);
+    other.close();
+  });
+
+  test('a class’s material has nothing of its course', async () => {
+    const { teach, lms } = await connectedClass();
+    expect(JSON.stringify(accepted(await teach('material')))).not.toMatch(new RegExp(`LMS234|${lms.origin}`));
+  });
+});
+
+describe('teachers', () => {
+  test('the owner gets a random token for each browser, until their link is replaced', async () => {
+    const { term, enter, connect } = await connectedClass();
+    const [first, second] = [accepted(await enter(TOVE)).token, accepted(await enter(TOVE)).token];
+    expect([first === second, accepted(await enter(TOVE, { token: first })).token]).toEqual([false, first]);
+    expect(await term.enter(second)).toMatchObject({ role: 'instructor' });
+    term.reconnectPhone();
+    const token = newToken();
+    accepted(await term.instructor.request('relink', { token }));
+    expect((await term.phone.enterClass(term.code, first)).code).toBe('bad-token');
+    expect(accepted(await enter(TOVE)).token).toBeNull();
+    accepted(await term.instructor.enterClass(token));
+    accepted(await connect());
+    expect(accepted(await enter(TOVE)).token).not.toBeNull();
+  });
+
+  test('another one waits for the owner, is no student meanwhile, and gets only the role that is approved', async () => {
+    const { term, lms, teach, enter } = await connectedClass();
+    lms.people[RAVI] = person('Ravi', 'Naidu', { role: 'non-editing' });
+    expect(accepted(await enter(RAVI)).token).toBeNull();
+    expect(accepted(await teach('courseRoster')).students).toHaveLength(3);
+    const [{ person: ravi, name }] = accepted(await teach('course')).teachers;
+    expect([name, (await term.desk()).course.teachers]).toEqual(['Ravi Naidu', 1]);
+    accepted(await teach('course', { command: { type: 'approve', person: ravi, as: 'assistant' } }));
+    const { token } = accepted(await enter(RAVI, { again: true }));
+    expect((await term.enter(token)).you).toMatchObject({ role: 'assistant' });
+    for (const [request, payload] of [['previewGrades', { again: false }], ['course', {}], ['courseRoster', {}]])
+      expect((await term.phone.request(request, payload)).code).toBe('not-permitted');
+    term.reconnectPhone();
+    accepted(await teach('team', { command: { type: 'revoke', colleague: 't1' } }));
+    expect(accepted(await enter(RAVI)).token).toBeNull();
+    accepted(await teach('course', { command: { type: 'decline', person: ravi } }));
+    expect((await enter(RAVI, { again: true })).code).toBe('account-declined');
+  });
+});
+
+describe('students', () => {
+  test('the roster has every page of active students, with Chinese names in their own order', async () => {
+    const { lms, teach } = await connectedClass();
+    lms.people['20'] = person('小明', '王', { email: '' });
+    lms.people['21'] = person('Sven', 'Åkesson', { suspended: true });
+    lms.people['22'] = person('', '', { email: '' });
+    const { students } = accepted(await teach('courseRoster'));
+    expect(students.map(({ name, id }) => [name, id])).toEqual([
+      ['Ada Byron', '0011'],
+      ['Bob Lee', null],
+      ['Cy Oz', null],
+      ['王小明', null],
+      [expect.stringMatching(/^LMS /), null],
+    ]);
+  });
+
+  test('a next page on another origin isn’t fetched', async () => {
+    const { lms, teach } = await connectedClass();
+    const next = `${lms.origin.replace('localhost', '127.0.0.1')}/more`;
+    lms.interfere = ({ path }, response, go) => (path === '/members' ? response.links({ next }).json({ members: [] }) : go());
+    expect([(await teach('courseRoster')).code, lms.requests.includes('GET /more')]).toEqual(['lms-refused', false]);
+  });
+
+  test('a launch gives proof by the account alone, whatever name and address it has now', async () => {
+    const { term, lms, code, ask, enter } = await connectedClass();
+    await term.teach({ type: 'require-links', on: true });
+    lms.people[BOB] = person('Ada', 'Byron', { number: '0011' });
+    const { token: link } = accepted(await enter(BOB));
+    expect(link).toBe(await term.linkOf(await term.recordOf('Bob Lee')));
+    accepted(await ask('signIn', { code, link }));
+    expect((await term.ownTerm(link)).rows).toMatchObject([{ name: 'Bob Lee' }]);
+  });
+
+  test('anybody else waits, even with a listed address, until they are matched, added or brought in by the roster', async () => {
+    const { term, lms, teach, enter, importRoster } = await connectedClass();
+    await term.upload([entry('Di Ma', null, 'di@example.edu')], 'add');
+    Object.assign(lms.people, { 30: person('Di', 'Ma'), 31: person('Ed', 'Ng'), 32: person('Fay', 'Wu') });
+    for (const sub of ['30', '31', '32']) expect(accepted(await enter(sub)).token).toBeNull();
+    const [di, ed] = accepted(await teach('waitingAccounts')).accounts;
+    const record = await term.recordOf('Di Ma');
+    expect([di.fits, ed.fits]).toEqual([[record], []]);
+    accepted(await teach('waitingAccounts', { command: { type: 'match', person: di.person, record } }));
+    accepted(await teach('waitingAccounts', { command: { type: 'add', person: ed.person } }));
+    await importRoster();
+    const { roster, waitingAccounts } = await term.desk();
+    expect([roster.slice(3).map(({ name }) => name), waitingAccounts]).toEqual([['Di Ma', 'Ed Ng', 'Fay Wu'], undefined]);
+    for (const [sub, name] of [['30', 'Di Ma'], ['31', 'Ed Ng'], ['32', 'Fay Wu']])
+      expect(accepted(await enter(sub, { again: true })).token).toBe(await term.linkOf(await term.recordOf(name)));
+  });
+
+  test('matching a student who has another account signs that one out', async () => {
+    const { term, lms, teach, enter } = await connectedClass();
+    const { token: old } = accepted(await enter(ADA));
+    lms.people['30'] = person('Ada', 'Byron');
+    await enter('30');
+    const [{ person: newcomer }] = accepted(await teach('waitingAccounts')).accounts;
+    const command = { type: 'match', person: newcomer, record: await term.recordOf('Ada Byron') };
+    expect((await teach('waitingAccounts', { command })).code).toBe('changed-meanwhile');
+    accepted(await teach('waitingAccounts', { command: { ...command, replace: true } }));
+    expect([accepted(await enter(ADA)).token, accepted(await enter('30')).token === old]).toEqual([null, false]);
+  });
+
+  test('deleting one deletes their tie and their scores, and the course doesn’t offer them again', async () => {
+    const { term, code, enter, addColumn, send, preview } = await connectedClass();
+    await addColumn('Lab', [70, 80, 90]);
+    await send();
+    await enter(ADA);
+    await term.records({ type: 'delete', record: await term.recordOf('Ada Byron') });
+    const stored = [...(await term.store.names(rosterStream(code))), ...(await term.store.names(`scores/${code}`))];
+    expect(JSON.stringify(stored)).not.toMatch(/LMS234:11|Ada/i);
+    expect([(await preview()).newcomers, accepted(await enter(ADA)).token]).toEqual([[], null]);
+  });
+});
