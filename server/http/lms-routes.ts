@@ -41,7 +41,8 @@ export function lmsRoutes({ lms, base, policy, html }: LmsRoutesOptions): Router
   };
 
   router.get(TOOL_PATH.keys, ifRegistered, async (_request, response) => {
-    response.set('Cache-Control', 'no-cache').json({ keys: [(await readToolKey(lms.store)).publicJwk] });
+    const keys = await Promise.all((await platformsIn(lms.store)).map(({ id }) => readToolKey(lms.store, id)));
+    response.set('Cache-Control', 'no-cache').json({ keys: keys.map(({ publicJwk }) => publicJwk) });
   });
 
   // A frame may have no storage, and the app's pages can't be framed. So it only offers a window, which runs the whole login.

@@ -151,7 +151,7 @@ export class CourseServices {
 
   async #newToken(scope: string): Promise<string> {
     const { clientId, tokenUrl, audience } = this.#platform;
-    const { privateKey, publicJwk } = await readToolKey(this.#deps.store);
+    const { privateKey, publicJwk } = await readToolKey(this.#deps.store, this.#platform.id);
     const now = Math.floor(this.#deps.wallTime() / 1000);
     // The platform's clock may be a little behind.
     const claims = { iss: clientId, sub: clientId, aud: audience, iat: now - 30, exp: now + 240, jti: randomUUID() };

@@ -1,4 +1,7 @@
-/** The key with which this tool asks platforms for access. All servers of a store share it, and it is made at its first use. */
+/**
+ * The key with which this tool asks a platform for access. All servers of a store share it, and it is made at its first use.
+ * Each registration has its own, so removing that withdraws the key.
+ */
 import { createPrivateKey, createPublicKey, generateKeyPair, type KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
 import { calculateJwkThumbprint, type JWK } from 'jose';
@@ -14,8 +17,8 @@ async function newKey(): Promise<string> {
   return privateKey.export({ type: 'pkcs8', format: 'pem' });
 }
 
-export async function readToolKey(store: KeyStore): Promise<ToolKey> {
-  const privateKey = createPrivateKey(await storedKey(store, 'key/lti', newKey));
+export async function readToolKey(store: KeyStore, platform: string): Promise<ToolKey> {
+  const privateKey = createPrivateKey(await storedKey(store, `key/lti-${platform}`, newKey));
   const jwk = createPublicKey(privateKey).export({ format: 'jwk' });
   return { privateKey, publicJwk: { ...jwk, kid: await calculateJwkThumbprint(jwk), alg: 'RS256', use: 'sig' } };
 }

@@ -9,7 +9,7 @@ test('until an LMS is registered, its addresses don’t answer, no launch begins
   for (const path of ['keys', 'login', 'launch', 'register/guess'])
     expect((await fetch(`${term.origin}/lti/${path}`)).ok, path).toBe(false);
   const begun = await term.phone.request('beginLaunch', { issuer: lms.origin, loginHint: '3' });
-  expect([begun.code, await term.store.read('key/lti'), lms.requests]).toEqual(['unknown-lms', [], []]);
+  expect([begun.code, (await term.store.idleSince(Infinity)).filter((stream) => stream.includes('lti')), lms.requests]).toEqual(['unknown-lms', [], []]);
 });
 
 test('an invitation registers once, asks for names, and isn’t used up by being opened', async () => {
