@@ -406,6 +406,9 @@ describe('in a class', () => {
       tieAccount: null,
       accountLink: null,
       waitingAccounts: null,
+      // Each needs an account in a registered LMS, and logs a line or two only when that account is tied, waits or is answered.
+      enterCourse: null,
+      course: null,
       // The row for `claim` sends it too.
       answerClaim: null,
       // One line for each game that somebody has paid for.
@@ -483,6 +486,12 @@ describe('in a class', () => {
         await host.request('answerClaim', { claim: i + 1, admit: true, room });
       },
       pinStatus: null,
+      beginLaunch: null,
+      finishLaunch: null,
+      courseRoster: null,
+      previewGrades: null,
+      sendGrades: null,
+      sentGrades: null,
       offerPin: () => guest.request('offerPin', { code, token: students[0].token }),
       join: (i) => guest.request('join', { code: room, name: `guest ${i}` }),
       attend: (i) => guest.request('attend', { code, name: `guest ${i}`, token: newToken() }),

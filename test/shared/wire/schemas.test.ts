@@ -73,7 +73,7 @@ describe('every request', () => {
           (name === 'standings' && key === 'scope') ||
           // The handler asks for a name unless `as` is given.
           ((name === 'attempt' || name === 'beginWorksheet') && key === 'name') ||
-          ((name === 'worksheet' || name === 'records') && key === 'command');
+          ((name === 'worksheet' || name === 'records' || name === 'course') && key === 'command');
         expect(accepts(name, without(request, key)), `${name} without ${key}`).toBe(may);
       }
       const { command } = request as { readonly command?: Record<string, unknown> };

@@ -168,6 +168,14 @@ const teaching: Trade = async (client, socket) => {
   await ask('accountClasses', { proof: newToken() });
   await ask('tieAccount', {});
   await ask('waitingAccounts', {});
+  await ask('beginLaunch', { issuer: 'http://127.0.0.1', loginHint: '1' });
+  await ask('finishLaunch', { flow: newToken(), state: '', idToken: '' });
+  await ask('enterCourse', { code, proof: newToken() });
+  await ask('course', {});
+  await ask('courseRoster', {});
+  await ask('previewGrades', { again: true });
+  await ask('sendGrades', { again: true, seen: '' });
+  await ask('sentGrades', {});
   await ask('passphrase', { passphrase: PASSPHRASE });
   await ask('relink', { token: newToken() });
   await ask('recover', { code, passphrase: PASSPHRASE, token });

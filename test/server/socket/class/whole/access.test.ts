@@ -37,6 +37,9 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       finishSignIn: { flow: 'forged', response: '' },
       accountLink: { code, proof: 'forged' },
       accountClasses: { proof: 'forged' },
+      beginLaunch: { issuer: 'forged', loginHint: '1' },
+      finishLaunch: { flow: newToken(), state: '', idToken: 'forged' },
+      enterCourse: { code, proof: 'forged' },
       enterClass: stranger,
       recover: { code, token: newToken(), passphrase: 'a wrong guess' },
       revokeToken: stranger,
@@ -85,6 +88,9 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       'records let-in': { students: [student] },
     },
     mark: {
+      previewGrades: { again: false },
+      sendGrades: { again: false, seen: '' },
+      sentGrades: {},
       'uploads add': { title: 'Lab', marks: [{ record, mark: 50 }] },
       'uploads update': { column: 'upload_1', marks: [{ record, mark: 60 }] },
       'records approve': { who: student },
@@ -132,6 +138,7 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
     },
     manage: {
       links: {},
+      courseRoster: {},
       waitingAccounts: {},
       'waitingAccounts match': { person, record },
       'waitingAccounts add': { person },
@@ -184,6 +191,11 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       roster: { students: [], only: false },
     },
     own: {
+      course: {},
+      'course connect': { proof: 'forged' },
+      'course approve': { person, as: 'marker' },
+      'course decline': { person },
+      'course disconnect': {},
       'team invite': { token: newToken(), name: 'Eve', role: 'co-instructor', sections: null },
       'team change': { colleague: 't1', name: 'Eve', role: 'co-instructor', sections: null },
       'team relink': { colleague: 't1', token: newToken() },
@@ -205,7 +217,7 @@ function send(sender, label, fields) {
 test('the cases cover every request, and every command of the teaching team', () => {
   const schemas = requestSchemas(PROTOCOLS);
   const labels = Object.values(requests({})).flatMap((group) => Object.keys(group));
-  const commands = ['teach', 'records', 'uploads', 'team', 'waitingAccounts'].flatMap((name) => {
+  const commands = ['teach', 'records', 'uploads', 'team', 'waitingAccounts', 'course'].flatMap((name) => {
     const { command } = schemas[name].entries;
     const types = (command.getter?.() ?? command.wrapped ?? command).options.flatMap(
       ({ entries: { type } }) => type.options ?? type.literal,
