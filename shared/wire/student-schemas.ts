@@ -37,6 +37,8 @@ export const reasonText = v.pipe(
   v.check((text) => reasonLength(text) <= REASON_LIMITS.characters),
 );
 
+const lmsId = v.pipe(v.string(), v.nonEmpty(), v.maxLength(300));
+
 const rosterEntry: v.GenericSchema<unknown, RosterEntry> = v.strictObject({
   name: rawName,
   id: v.nullable(rawName),
@@ -44,7 +46,7 @@ const rosterEntry: v.GenericSchema<unknown, RosterEntry> = v.strictObject({
   username: v.optional(v.nullable(rawName), null),
   family: v.exactOptional(rawName),
   canvasId: v.exactOptional(rawName),
-  lmsId: v.exactOptional(v.pipe(v.string(), v.nonEmpty(), v.maxLength(300))),
+  lmsId: v.exactOptional(lmsId),
   section: v.exactOptional(rawName),
   meetsWith: v.exactOptional(v.nullable(rawName)),
 });
@@ -55,6 +57,7 @@ const rosterCorrection: v.GenericSchema<unknown, RosterCorrection> = v.strictObj
   key: studentKey,
   name: rawName,
   id: v.nullable(rawName),
+  email: v.exactOptional(v.nullable(rawName)),
   username: v.nullable(rawName),
 });
 
@@ -65,6 +68,10 @@ export const rosterSchema = v.pipe(
     names: v.exactOptional(v.pipe(v.array(rawName), v.maxLength(MAX_NAMES))),
     /** Applied to the stored roster before it is compared with this one. */
     corrections: v.exactOptional(v.pipe(v.array(rosterCorrection), v.maxLength(MAX_NAMES))),
+    /** They are taken off the roster in any mode, and remembered. */
+    leftOut: v.exactOptional(v.pipe(v.array(rosterEntry), v.maxLength(MAX_NAMES))),
+    /** These accounts get no record that isn't theirs already. */
+    apart: v.exactOptional(v.pipe(v.array(lmsId), v.maxLength(MAX_NAMES))),
     only: v.boolean(),
     mode: v.exactOptional(v.picklist(['add', 'replace'])),
     preview: v.exactOptional(v.boolean()),

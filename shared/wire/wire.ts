@@ -38,6 +38,7 @@ import type { RoomCard, RoomView } from './room-view.ts';
 import type { RequestName, Requests } from './schemas.ts';
 import type { PatchFrame } from './view-patches.ts';
 import type { MarkChange } from '../class/people/records/mark-history.ts';
+import type { PersonDigests } from '../class/people/roster/roster.ts';
 import type { RosterEffect } from '../class/people/roster/roster-effect.ts';
 import type { ColumnId } from '../class/base/columns.ts';
 import type { MeetingView } from './meeting-view.ts';
@@ -166,8 +167,12 @@ interface Data {
   readonly recover: object;
   readonly revokeToken: object;
   readonly nameStudent: object;
-  /** Only the response to a preview has `effect` and `digest`. */
-  readonly roster: { readonly effect?: RosterEffect; readonly digest?: string };
+  /** Only the response to a preview has these. `remembered`: those who were left out before, if there are any. */
+  readonly roster: {
+    readonly effect?: RosterEffect;
+    readonly digest?: string;
+    readonly remembered?: readonly PersonDigests[];
+  };
   readonly records: { readonly records: readonly RecordView[] };
   readonly uploads: { readonly column: ColumnId };
   readonly markHistory: { readonly changes: readonly MarkChange[] };

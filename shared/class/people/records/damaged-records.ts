@@ -3,7 +3,14 @@
  * trusted. It is used only to guess whose it was, and is kept for the instructor to read.
  */
 import { recordOf, withRecords, type NameOf, type Register, type StoredRecord } from './records.ts';
-import { COUNTER_ROW_KEY, PREFIX, recordsInRows, registerFromRows, WAITING } from './stored-records.ts';
+import {
+  COUNTER_ROW_KEY,
+  LEFT_OUT_ROW_KEY,
+  PREFIX,
+  recordsInRows,
+  registerFromRows,
+  WAITING,
+} from './stored-records.ts';
 import { COLLEAGUE_ID } from '../team.ts';
 
 export interface CheckedRows {
@@ -41,8 +48,10 @@ export function salvagedRegister(
     else register = withRecords(register, [{ ...record, damaged: `${record.damaged ?? ''} ${damaged}`.trim() }]);
   };
 
-  // These rows can be dropped: the counter is recomputed from the ids, and a waiting account can sign in again.
-  const rows = [...roster.damaged].filter(([row]) => row !== COUNTER_ROW_KEY && !row.startsWith(WAITING));
+  // These rows can be dropped: the counter is recomputed, people can be unticked again, and a waiting account can sign in again.
+  const rows = [...roster.damaged].filter(
+    ([row]) => row !== COUNTER_ROW_KEY && row !== LEFT_OUT_ROW_KEY && !row.startsWith(WAITING),
+  );
   for (const [row, text] of rows) {
     const owner = hasRecords ? null : recordOf(register, row.split('.')[0] ?? '');
     const own = [...strays].filter((who) => rows.length === 1 || text.includes(`"${who}"`));

@@ -18,7 +18,7 @@ import {
   type UploadedPercents,
   type Adjustment,
 } from './adjustments.ts';
-import { rosterKeysOf, type RosterEntry, type StudentKey } from '../roster/roster.ts';
+import { rosterKeysOf, type PersonDigests, type RosterEntry, type StudentKey } from '../roster/roster.ts';
 import { changeBetween, withChange, type MarkChange, type MarkHistory } from './mark-history.ts';
 import type { Authorship } from '../team.ts';
 import { indexOfAll, reindexed, type RegisterIndex } from './register-index.ts';
@@ -112,6 +112,8 @@ export interface Register {
   /** How many numbered ids have been used. An id is never reused, because a dashboard may still show its old owner. */
   readonly numbered: number;
   readonly waiting?: readonly CampusUser[];
+  /** Those who were unticked in a roster's preview, and the LMS accounts of deleted students. */
+  readonly leftOut?: readonly PersonDigests[];
 }
 
 /** A student: one stored record, together with those that were merged into it. */

@@ -4,13 +4,14 @@ import { grouped, memo } from '../../base/collections.ts';
 import { isMeetingPseudonym, type CampusUser, type RecordId } from '../../base/people.ts';
 import { indexRoster } from '../roster/identify.ts';
 import { byArrival, type NameOf, type Register, type StoredRecord } from './records.ts';
-import { IDENTIFIERS, rosterKeysOf, type RosterEntry, type StudentKey } from '../roster/roster.ts';
+import { IDENTIFIERS, rosterKeysOf, type PersonDigests, type RosterEntry, type StudentKey } from '../roster/roster.ts';
 
 type Rows = ReadonlyMap<string, string>;
 
 export const COUNTER_ROW_KEY = 'records';
 export const PREFIX = 'record ';
 export const WAITING = 'waiting ';
+export const LEFT_OUT_ROW_KEY = 'left out';
 
 /** A record is never changed in place, so it is serialised only once. */
 const TEXTS = new WeakMap<StoredRecord, string>();
@@ -20,7 +21,7 @@ const ROWS = memo<Rows>();
 /** The register's rows. They are cached, so the same register returns the same map. */
 export const rowsOfRegister = (register: Register): Rows => ROWS([register], () => serialise(register));
 
-function serialise({ stored, numbered, waiting = [] }: Register): Rows {
+function serialise({ stored, numbered, waiting = [], leftOut = [] }: Register): Rows {
   const rows = new Map(numbered === 0 ? [] : [[COUNTER_ROW_KEY, String(numbered)]]);
   for (const part of stored.values()) {
     const text = TEXTS.get(part) ?? JSON.stringify(part);
@@ -28,6 +29,7 @@ function serialise({ stored, numbered, waiting = [] }: Register): Rows {
     rows.set(PREFIX + part.id, text);
   }
   for (const account of waiting) rows.set(WAITING + account.person, JSON.stringify(account));
+  if (leftOut.length > 0) rows.set(LEFT_OUT_ROW_KEY, JSON.stringify(leftOut));
   return rows;
 }
 
@@ -67,10 +69,12 @@ export function registerFromRows(rows: Rows, pseudonyms: Iterable<string>, nameO
   }
   const numbers = known.map(({ id }) => Number(id.slice(1)) || 0);
   const waiting = [...rows].flatMap(([row, text]) => (row.startsWith(WAITING) ? [JSON.parse(text) as CampusUser] : []));
+  const leftOut = rows.get(LEFT_OUT_ROW_KEY);
   return {
     stored,
     numbered: Math.max(Number(rows.get(COUNTER_ROW_KEY) ?? 0), ...numbers),
     ...(waiting.length > 0 && { waiting }),
+    ...(leftOut !== undefined && { leftOut: JSON.parse(leftOut) as PersonDigests[] }),
   };
 }
 

@@ -22,14 +22,18 @@ import {
 } from '../records/records.ts';
 import {
   correctedRoster,
+  filledIn,
   identifierKey,
   identifiersOf,
+  keptColumns,
   recognise,
   rosterChange,
   type RosterCorrection,
   type RosterEntry,
+  type Unticked,
   type UploadMode,
 } from './roster.ts';
+import { withLeftOut } from './left-out.ts';
 import { mergeAsUnknown, mergeRecordInto } from '../records/merges.ts';
 import { isMeetingPseudonym, type Joined } from '../../base/people.ts';
 
@@ -187,19 +191,31 @@ export function withRoster(
   nameOf: NameOf,
   uploaded: readonly RosterEntry[],
   mode: UploadMode,
-  now?: Joined,
+  { now, leftOut = [], apart = [] }: Unticked & { readonly now?: Joined } = {},
 ): Register {
   const records = [...recordsIn(register), ...dormantRecords(register)];
-  const { roster, added, earlier } = rosterChange(rosterOf(register), uploaded, mode);
   const dropped = records.flatMap(({ listed, parts }) => (listed === null ? (parts[0].entry ?? []) : []));
-  const returned = new Map([...recognise(dropped, added, 'replace')].map(([old, entry]) => [entry, old]));
+  const before = rosterOf(register);
+  // An account that has been taken off returns to its own record, whomever on the roster it resembles.
+  const returning = dropped.flatMap(({ lmsId }) => lmsId ?? []);
+  const change = rosterChange(before, uploaded, mode, { leftOut, apart: [...apart, ...returning] });
+  const { roster, added, earlier } = change;
+  const returned = new Map([...recognise(dropped, added, 'replace', apart)].map(([old, entry]) => [entry, old]));
+  // After the roster has been removed, the next list starts afresh.
+  const kept = before.length === 0 ? [] : keptColumns(uploaded, mode);
   const owners = new Map(records.map(({ parts: [own] }) => [own.entry, own]));
   // A class's first roster counts from the start.
   const joined = records.some(({ parts }) => parts[0].entry) ? now : undefined;
   let { numbered } = register;
-  const lines = roster.map((entry, line): StoredRecord => {
-    const old = earlier.get(entry) ?? returned.get(entry);
+  const lines = roster.map((listed, line): StoredRecord => {
+    const former = returned.get(listed);
+    const old = earlier.get(listed) ?? former;
+    const entry = former === undefined ? listed : filledIn(listed, former, kept);
     return { ...((old && owners.get(old)) ?? { id: `r${(numbered += 1)}`, pseudonyms: [], joined }), entry, line };
+  });
+  const ticked = roster.flatMap((entry, line) => {
+    const old = earlier.get(entry);
+    return old === undefined || old.lmsId !== entry.lmsId ? (lines[line]?.entry ?? []) : [];
   });
   const listedIds = new Set(lines.map(({ id }) => id));
   const others = records.filter(({ id }) => !listedIds.has(id));
@@ -207,15 +223,15 @@ export function withRoster(
   const linked = others.filter((one) => roster.length > 0 && isUnusedRecord(one) && personalLinkOf(one) !== null);
   const spared = linked.slice(0, 2 * MAX_NAMES);
   const next = withRecords(
-    { ...register, numbered },
+    { ...withLeftOut(register, ticked, change.leftOut), numbered },
     [...lines, ...others.flatMap(({ listed, parts: [own] }) => (listed ? [{ ...own, line: undefined }] : []))],
     others.flatMap((one) => (isUnusedRecord(one) && !spared.includes(one) ? one.parts.map(({ id }) => id) : [])),
   );
-  return withEarlyComers(next, nameOf, register);
+  return withEarlyComers(next, nameOf, register, apart);
 }
 
 /** Matches students who joined before their roster entry was uploaded. Exact names go first, and an entry takes one attendee. */
-function withEarlyComers(register: Register, nameOf: NameOf, before: Register): Register {
+function withEarlyComers(register: Register, nameOf: NameOf, before: Register, apart: readonly string[]): Register {
   const roster = indexRoster(rosterOf(register));
   const matches = recordsIn(register).flatMap((record) => {
     const [own] = record.parts;
@@ -230,11 +246,12 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register): 
   return matches
     .sort((a, b) => Number(b.isExact) - Number(a.isExact))
     .reduce((now, { record, entry }) => {
+      const [own] = record.parts;
+      if (apart.includes(entry.lmsId ?? '')) return withRecords(now, [{ ...own, apart: true }]);
       const target = recordListedAs(now, entry);
       if (target === null || (attends(target) && attends(record))) return now;
       // Don't merge automatically if something that the instructor entered would stop counting. Only they can accept that.
       if (clashesBetween(target, record).length > 0) return now;
-      const [own] = record.parts;
       const [line] = target.parts;
       const isBlank = isUnusedRecord(target) && line.link === undefined;
       const isTold = isNameInUse(nameOf(record.pseudonyms[0] ?? '') ?? '', target, nameOf);

@@ -22,6 +22,11 @@ export interface RosterEntry {
   readonly meetsWith?: string | null;
 }
 
+/** All that is kept of somebody who was left off the roster: a digest of each identifier, and of their LMS's platform. */
+export type PersonDigests = Readonly<
+  Partial<Record<'platform' | 'lmsId' | 'id' | 'canvasId' | 'email' | 'username' | 'name', string>>
+>;
+
 export function sectionIn({ section, meetsWith }: RosterEntry): string | null {
   return meetsWith === undefined ? (section ?? null) : meetsWith;
 }
@@ -59,12 +64,19 @@ function comparable(entry: RosterEntry): readonly (string | null)[] {
   return keys;
 }
 
+export const platformOf = (lmsId: string): string => lmsId.slice(0, Math.max(0, lmsId.indexOf(':')));
+
+/** Whether two entries have the same LMS account. Null unless both have one on the same platform. */
+export function sameAccount({ lmsId: one }: RosterEntry, { lmsId: other }: RosterEntry): boolean | null {
+  return one === undefined || other === undefined || platformOf(one) !== platformOf(other) ? null : one === other;
+}
+
 /** Whether the strongest identifier that both entries have is the same. Null if they have none in common. */
 function agree(a: RosterEntry, b: RosterEntry): boolean | null {
   const one = comparable(a);
   const other = comparable(b);
   const strongest = one.findIndex((key, i) => key !== null && other[i] !== null);
-  return strongest === -1 ? null : one[strongest] === other[strongest];
+  return sameAccount(a, b) ?? (strongest === -1 ? null : one[strongest] === other[strongest]);
 }
 
 /** Entries without an identifier in common are different students, whatever their names. */
@@ -75,10 +87,12 @@ export function sameStudent(a: RosterEntry, b: RosterEntry): boolean {
 /** Drops repeated lines. Two names with one identifier both stay, because only the instructor knows which is wrong. */
 export function withoutDuplicates(roster: readonly RosterEntry[]): readonly RosterEntry[] {
   const keptByName = new Map<string, readonly RosterEntry[]>();
+  const accounts = new Set<string>();
   return roster.filter((entry) => {
     const key = nameKey(entry.name);
     const namesakes = keptByName.get(key) ?? [];
-    if (namesakes.some((other) => sameStudent(other, entry))) return false;
+    if (accounts.has(entry.lmsId ?? '') || namesakes.some((other) => sameStudent(other, entry))) return false;
+    if (entry.lmsId !== undefined) accounts.add(entry.lmsId);
     keptByName.set(key, [...namesakes, entry]);
     return true;
   });
@@ -102,6 +116,7 @@ export function tidyEntry(raw: RosterEntry): RosterEntry | null {
     email: tidyText(raw.email ?? '', LONGEST_EMAIL),
     username: tidyText(raw.username ?? '', LONGEST_EMAIL),
     ...(canvasId !== null && { canvasId }),
+    ...(raw.lmsId !== undefined && { lmsId: raw.lmsId }),
     ...(section !== null && { section }),
   };
   const meetsWith = tidyText(sectionIn(raw) ?? '', LONGEST_SECTION);
@@ -127,9 +142,10 @@ export function rosterKeysOf(roster: readonly RosterEntry[]): readonly StudentKe
   });
 }
 
-/** Repairs an entry that was misread from a list, so that an upload of the same list recognises the student. */
+/** Repairs an entry that was misread or is out of date, so that an upload recognises the student. */
 export interface RosterCorrection extends Pick<RosterEntry, 'name' | 'id' | 'username'> {
   readonly key: StudentKey;
+  readonly email?: string | null;
 }
 
 /** The same entries in the same order. A correction with an unknown key or an invalid name has no effect. */
@@ -142,15 +158,23 @@ export function correctedRoster(
   return roster.map((entry, i) => {
     const correction = byKey.get(keys[i] ?? '');
     if (correction === undefined) return entry;
-    const { name, id, username } = correction;
-    return tidyEntry({ ...entry, ...(name !== entry.name && { family: '' }), name, id, username }) ?? entry;
+    const { name, id, username, email = entry.email } = correction;
+    return tidyEntry({ ...entry, ...(name !== entry.name && { family: '' }), name, id, email, username }) ?? entry;
   });
 }
 
 /** `correct` is `replace` for clients that show no preview: a unique name stays the same student even if its id changes. */
 export type UploadMode = 'add' | 'replace' | 'correct';
 
-export interface RosterUpload {
+/** What the instructor has unticked in the preview of an upload. */
+export interface Unticked {
+  /** These people are not added, or are taken off the roster. */
+  readonly leftOut?: readonly RosterEntry[];
+  /** The LMS accounts that are not the students whose names or identifiers they have. */
+  readonly apart?: readonly string[];
+}
+
+export interface RosterUpload extends Unticked {
   readonly entries: readonly RosterEntry[];
   readonly mode: UploadMode;
   readonly corrections: readonly RosterCorrection[];
@@ -161,52 +185,69 @@ interface RosterChange {
   readonly roster: readonly RosterEntry[];
   /** For each of its entries that isn't new, the earlier entry of the same student. */
   readonly earlier: ReadonlyMap<RosterEntry, RosterEntry>;
+  /** Those who are left out, with all that the roster knew of them. */
+  readonly leftOut: readonly RosterEntry[];
 }
 
 export function rosterChange(
   before: readonly RosterEntry[],
   uploaded: readonly RosterEntry[],
   mode: UploadMode,
+  { leftOut = [], apart }: Unticked = {},
 ): RosterChange {
-  const successors = recognise(before, uploaded, mode);
-  const recognised = new Set(successors.values());
-  const added = uploaded.filter((entry) => !recognised.has(entry));
-  const kept =
-    mode === 'add'
-      ? new Map(before.map((entry) => [entry, filledIn(successors.get(entry) ?? entry, entry)]))
-      : successors;
+  const successors = recognise(before, [...uploaded, ...leftOut], mode, apart);
+  const predecessors = new Map([...successors].map(([old, entry]) => [entry, old]));
+  const added = uploaded.filter((entry) => !predecessors.has(entry));
+  const kept = keptColumns(uploaded, mode);
+  const earlier = new Map<RosterEntry, RosterEntry>();
+  const updated = (entry: RosterEntry, old: RosterEntry | undefined): RosterEntry => {
+    if (old === undefined) return entry;
+    const next = filledIn(entry, old, kept);
+    earlier.set(next, old);
+    return next;
+  };
+  const staying = before.filter((old) => !leftOut.some((entry) => entry === successors.get(old)));
   return {
     added,
-    roster: mode === 'add' ? [...kept.values(), ...added] : uploaded,
-    earlier: new Map([...kept].map(([old, after]) => [after, old])),
+    roster:
+      mode === 'add'
+        ? [...staying.map((old) => updated(successors.get(old) ?? old, old)), ...added]
+        : uploaded.map((entry) => updated(entry, predecessors.get(entry))),
+    earlier,
+    leftOut: leftOut.map((entry) => filledIn(entry, predecessors.get(entry) ?? entry, COLUMNS)),
   };
 }
 
-/** Adding a list with fewer columns keeps what is already known. */
-function filledIn(entry: RosterEntry, old: RosterEntry): RosterEntry {
-  const { id, email, username } = entry;
+const COLUMNS = ['id', 'email', 'username', 'canvasId', 'family', 'section'] as const;
+type Column = (typeof COLUMNS)[number];
+
+function hasValue(entry: RosterEntry, column: Column): boolean {
+  return (entry[column] ?? null) !== null || (column === 'section' && 'meetsWith' in entry);
+}
+
+/** The columns in which a blank keeps the roster's value: all when adding, and when replacing those that the list lacks. */
+export function keptColumns(uploaded: readonly RosterEntry[], mode: UploadMode): readonly Column[] {
+  if (mode === 'correct') return [];
+  return COLUMNS.filter((column) => mode === 'add' || !uploaded.some((entry) => hasValue(entry, column)));
+}
+
+/** Completes an entry from the student's earlier one. No file has the LMS account, so that is always kept. */
+export function filledIn(entry: RosterEntry, old: RosterEntry, kept: readonly Column[]): RosterEntry {
+  const keeps = (column: Column): boolean => kept.includes(column) && !hasValue(entry, column);
+  const { family, canvasId, lmsId, section, meetsWith } = old;
   // In a file without names, an identifier stands in for the name, so keep the old name.
   const name = identifiersOf(entry).includes(entry.name) ? old.name : entry.name;
-  const { family, ...known } = 'section' in entry || 'meetsWith' in entry ? withoutGroups(old) : old;
   return {
-    ...known,
-    ...(family !== undefined && name === old.name && { family }),
+    ...(keeps('family') && family !== undefined && name === old.name && { family }),
+    ...(keeps('canvasId') && canvasId !== undefined && { canvasId }),
+    ...(keeps('section') && section !== undefined && { section }),
+    ...(keeps('section') && meetsWith !== undefined && { meetsWith }),
+    ...(lmsId !== undefined && { lmsId }),
     ...entry,
     name,
-    id: id ?? old.id,
-    email: email ?? old.email,
-    username: username ?? old.username,
-  };
-}
-
-export function withoutGroups({ name, family, id, email, username, canvasId }: RosterEntry): RosterEntry {
-  return {
-    name,
-    id,
-    email,
-    username,
-    ...(family !== undefined && { family }),
-    ...(canvasId !== undefined && { canvasId }),
+    id: keeps('id') ? old.id : entry.id,
+    email: keeps('email') ? old.email : entry.email,
+    username: keeps('username') ? old.username : entry.username,
   };
 }
 
@@ -214,11 +255,30 @@ export function fingerprint({ name, id, email, username, canvasId, section }: Ro
   return JSON.stringify([name, id, email, username, canvasId, section]);
 }
 
-/**
- * Maps entries to the later entries of the same students. Where it is unclear which namesake is meant, neither is
- * recognised: the instructor can merge two records, but wouldn't notice marks in the wrong one.
- */
+/** Maps entries to the later entries of the same students. An LMS account decides, and those in `apart` match by nothing else. */
 export function recognise(
+  before: readonly RosterEntry[],
+  after: readonly RosterEntry[],
+  mode: UploadMode,
+  apart: readonly string[] = [],
+): ReadonlyMap<RosterEntry, RosterEntry> {
+  const accounts = grouped(after, ({ lmsId }) => (lmsId === undefined ? [] : [lmsId]));
+  const byAccount = new Map<RosterEntry, RosterEntry>();
+  for (const [lmsId, [entry]] of accounts) {
+    const old = before.find((one) => one.lmsId === lmsId);
+    if (old !== undefined && entry !== undefined) byAccount.set(old, entry);
+  }
+  const settled = new Set<string | undefined>([...apart, ...[...byAccount.keys()].map(({ lmsId }) => lmsId)]);
+  const olds = before.filter((old) => !byAccount.has(old));
+  const news = after.filter(({ lmsId }) => !settled.has(lmsId));
+  return new Map([...byAccount, ...recogniseByDetails(olds, news, mode)]);
+}
+
+/**
+ * Where it is unclear which namesake is meant, neither is recognised: the instructor can merge two records, but wouldn't
+ * notice marks in the wrong one.
+ */
+function recogniseByDetails(
   before: readonly RosterEntry[],
   after: readonly RosterEntry[],
   mode: UploadMode,
@@ -236,7 +296,8 @@ export function recognise(
       if (value === null || !fits(olds, news)) continue;
       for (const [i, old] of olds.entries()) {
         const next = news[i];
-        if (next !== undefined && !successors.has(old) && free.delete(next)) successors.set(old, next);
+        if (next === undefined || sameAccount(old, next) === false) continue;
+        if (!successors.has(old) && free.delete(next)) successors.set(old, next);
       }
     }
   };
@@ -245,7 +306,10 @@ export function recognise(
     isUnique(olds, news) && (mode === 'correct' || olds.every((a) => news.every((b) => agree(a, b) !== false)));
   const identifiers = [0, 1, 2, 3].map((i) => (entry: RosterEntry) => comparable(entry)[i] ?? null);
 
-  pairBy(fingerprint, (olds, news) => mode === 'add' || news.length >= olds.length);
+  // Identical lines of a file pair up in their order, but the order of a course's accounts means nothing.
+  pairBy(fingerprint, (olds, news) =>
+    news.some(({ lmsId }) => lmsId) ? isUnique(olds, news) : mode === 'add' || news.length >= olds.length,
+  );
   // A list without the school's ids has Canvas's ids in their place.
   const ofCanvas = (entry: RosterEntry): string | null => comparable(entry)[1] ?? comparable(entry)[0] ?? null;
   for (const of of [...identifiers, ofCanvas])

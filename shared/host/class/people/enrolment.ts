@@ -7,6 +7,7 @@ import type { RecordId, Student } from '#shared/class/base/people.ts';
 import { digestOf } from '#shared/class/base/digest.ts';
 import { rosterEffect } from '#shared/class/people/roster/roster-effect.ts';
 import { isIdentifierOf, withCorrections, withRoster } from '#shared/class/people/roster/identify.ts';
+import { withAccountsLeftOut } from '#shared/class/people/roster/left-out.ts';
 import { isStudent, studentByToken } from '#shared/class/people/students.ts';
 import {
   partIn,
@@ -99,7 +100,7 @@ export class Enrolment<Command = never> {
       const record = recordOf(register, who);
       const parts = record === null || partIn(record, who)?.unknown ? [] : record.parts;
       return withRecords(
-        register,
+        withAccountsLeftOut(register, parts),
         parts.map((part) => ({ ...part, entry: undefined, line: undefined, account: undefined })),
       );
     });
@@ -127,14 +128,11 @@ export class Enrolment<Command = never> {
   }
 
   /** A dry run of a roster upload. Nothing is stored. */
-  tryUpload({ entries, mode, corrections }: RosterUpload, register = this.#personalData.register) {
-    const next = withRoster(
-      withCorrections(register, corrections),
-      this.#personalData.of,
-      entries,
-      mode,
-      this.#hooks.joinedNow(),
-    );
+  tryUpload({ entries, mode, corrections, ...unticked }: RosterUpload, register = this.#personalData.register) {
+    const next = withRoster(withCorrections(register, corrections), this.#personalData.of, entries, mode, {
+      ...unticked,
+      now: this.#hooks.joinedNow(),
+    });
     const effect = rosterEffect(this.#log.decided, register, next, this.#personalData.of);
     if (effect.total > MAX_NAMES) return refused('roster-full', { most: MAX_NAMES });
     return { ok: true, next, effect, digest: digestOf(effect) } as const;

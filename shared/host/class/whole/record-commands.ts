@@ -4,6 +4,7 @@ import type { InternalClassCommand } from '#shared/class/whole/types.ts';
 import type { RecordId } from '#shared/class/base/people.ts';
 import { withoutWaitingFor } from '#shared/class/people/records/accounts.ts';
 import { changesTo } from '#shared/class/people/records/adjustments.ts';
+import { withAccountsLeftOut } from '#shared/class/people/roster/left-out.ts';
 import { isStudent } from '#shared/class/people/students.ts';
 import {
   recordMarkChange,
@@ -128,8 +129,9 @@ export class RecordCommands {
       // A device may have been added while the deletion was being stored.
       const now = recordOf(register, own);
       for (const who of now?.id === own ? now.pseudonyms : []) all.add(who);
-      const ids = (now?.id === own ? now.parts : parts).map(({ id }) => id);
-      return withRecords(withoutWaitingFor(register, own), [], ids);
+      const gone = now?.id === own ? now.parts : parts;
+      const ids = gone.map(({ id }) => id);
+      return withRecords(withAccountsLeftOut(withoutWaitingFor(register, own), gone), [], ids);
     };
     const refusal = await this.#enrolment.edit(edit, { type: 'deleted', who: pseudonyms });
     if (refusal !== null) return refusal;

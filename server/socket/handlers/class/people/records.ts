@@ -17,13 +17,16 @@ import { deviceViews } from '#shared/class/marks/whose-work/conflicts.ts';
 
 export const RECORD_HANDLERS = {
   roster: asInstructor(async (classroom, request) => {
-    const { students, names = [], corrections = [], only, mode = 'correct', preview, seen } = request;
+    const { students, names = [], corrections = [], apart = [], only, mode = 'correct', preview, seen } = request;
     const entries = (students ?? names.map((name) => ({ name, id: null, email: null, username: null }))).map(tidyEntry);
     const uploaded = withoutDuplicates(entries.filter((one) => one !== null));
-    const upload = { entries: uploaded, mode, corrections } as const;
+    const leftOut = (request.leftOut ?? []).flatMap((one) => tidyEntry(one) ?? []);
+    const upload = { entries: uploaded, mode, corrections, leftOut, apart } as const;
     if (preview === true) {
       const tried = classroom.enrolment.tryUpload(upload);
-      return tried.ok ? { ok: true, effect: tried.effect, digest: tried.digest } : tried;
+      if (!tried.ok) return tried;
+      const { leftOut: remembered = [] } = classroom.personalData.register;
+      return { ok: true, effect: tried.effect, digest: tried.digest, ...(remembered.length > 0 && { remembered }) };
     }
     const refusal = await classroom.enrolment.upload(upload, seen);
     return (
