@@ -1,12 +1,13 @@
 <script lang="ts">
   import { grouped } from '#shared/class/base/collections.ts';
-  import { identifiersOf, LONGEST_ID, type RosterEntry } from '#shared/class/people/roster/roster.ts';
+  import { LONGEST_ID, type RosterEntry } from '#shared/class/people/roster/roster.ts';
   import { LONGEST_SECTION } from '#shared/class/base/sections.ts';
   import type { RosterEffect, StudentChange } from '#shared/class/people/roster/roster-effect.ts';
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { withIdentifier } from '#client/ui/words/identities.ts';
   import type { Grouping } from './roster-groups.ts';
+  import { entryDetails } from './roster-words.ts';
   import type { Roster } from './roster.ts';
 
   /** What to check before a roster is uploaded: doubtful students by cause, skipped rows, and what will change. */
@@ -73,8 +74,10 @@
   });
 
   function changesIn({ students, sections }: RosterEffect): readonly Group[] {
+    // The matches of LMS accounts have a list of their own.
+    const told = students.filter(({ kind, student }) => kind !== 'matched' || student.lmsId === undefined);
     const ofStudents = Object.entries(CHANGES).map(([kind, words]) => {
-      const lines = students.filter((one) => one.kind === kind).map(changeWords);
+      const lines = told.filter((one) => one.kind === kind).map(changeWords);
       return { heading: words({ count: lines.length }), lines, warns: kind === 'removed' || kind === 'moved' };
     });
     const lines = sections.map(({ section, before, after }) => {
@@ -89,8 +92,7 @@
   function changeWords(one: StudentChange): string {
     const label = withIdentifier(one.student.name, one.student);
     const none = m.section_none();
-    const details = (entry: RosterEntry): string =>
-      [entry.name, ...identifiersOf(entry), entry.canvasId, entry.section].filter(Boolean).join(' · ');
+    const details = (entry: RosterEntry): string => [entryDetails(entry), entry.section].filter(Boolean).join(' · ');
     switch (one.kind) {
       case 'removed':
         return label;

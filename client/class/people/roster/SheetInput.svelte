@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { tick } from 'svelte';
   import { FILE_LIMITS } from '#shared/files/text-file.ts';
   import { m } from '#messages';
-  import { ENCODING_NAMES, ENCODINGS, type Encoding } from './roster-encoding.ts';
+  import ReadingChoice from './ReadingChoice.svelte';
+  import { readingsOf, type Encoding, type Reading } from './roster-encoding.ts';
   import {
     checkedSheet,
     linesAfterEdit,
@@ -28,6 +30,7 @@
 
   interface OpenFile {
     readonly blob: File;
+    /** Null for a workbook, and until the user has chosen one. */
     readonly encoding: Encoding | null;
     readonly sheets: readonly RosterSheet[];
     readonly sheet: number;
@@ -41,9 +44,10 @@
   let refusal = $state.raw<RosterRefusal | null>(null);
   let hidden = $state.raw<readonly number[]>([]);
   let skipsHidden = $state(false);
-  let showsEncoding = $state(false);
-  /** The file isn't read as Unicode, or has bytes that don't fit, so its names may be wrong. */
-  const isEncodingInDoubt = $derived(file?.encoding?.startsWith('utf') === false || text.includes('\uFFFD'));
+  /** The ways in which the file can be read. For Unicode, they are worked out only if the user doubts it. */
+  let readings = $state.raw<readonly Reading[]>([]);
+  let showsReadings = $state(false);
+  let summary = $state<HTMLElement>();
   /** Counts changes of the source, so that a slow file doesn't replace a later one. */
   let changes = 0;
 
@@ -51,10 +55,31 @@
     const own = (changes += 1);
     const opened = await openRoster(blob, encoding).catch((): RosterRefusal => ({ refused: 'unread' }));
     if (own !== changes) return;
+    const offered = encoding === undefined ? [] : readings;
     clear();
+    readings = 'readings' in opened ? opened.readings : offered;
     if ('refused' in opened) refusal = opened;
+    else if ('readings' in opened) file = { blob, encoding: null, sheets: [], sheet: 0 };
     else show({ blob, ...opened, sheet: likeliestSheet(opened.sheets) });
-    showsEncoding = encoding !== undefined || isEncodingInDoubt;
+  }
+
+  /** The choice folds away, so its focus moves to the line that unfolds it. */
+  async function choose(blob: File, encoding: Encoding): Promise<void> {
+    await open(blob, encoding);
+    await tick();
+    summary?.focus();
+  }
+
+  /** A short list in an older encoding can happen to be valid UTF-8. */
+  async function findReadings({ blob }: OpenFile): Promise<void> {
+    if (readings.length > 0) return;
+    const own = changes;
+    try {
+      const found = await readingsOf(new Uint8Array(await blob.arrayBuffer()));
+      if (own === changes) readings = found;
+    } catch {
+      refusal = { refused: 'unread' };
+    }
   }
 
   function show(opened: OpenFile): void {
@@ -90,6 +115,7 @@
   function typed(next: string): void {
     changes += 1;
     file = null;
+    showsReadings = false;
     const sheet = checkedSheet('', next);
     take({ ...sheet, hidden: linesAfterEdit(hidden, text, sheet.text) }, sheet.text === '');
   }
@@ -139,23 +165,18 @@
   </div>
   {#if file !== null}
     {const shown = $derived(file)}
-    {#if shown.encoding !== null}
-      {#if isEncodingInDoubt}
-        <p class="bold small" role="status">{m.roster_encoding_read({ encoding: ENCODING_NAMES[shown.encoding] })}</p>
-      {/if}
-      <details bind:open={showsEncoding}>
-        <summary class="unfolds muted small">{m.roster_encoding_change()}</summary>
-        <div class="stack-2 one-column">
-          <label class="muted small" for="{uid}-encoding">{m.roster_encoding()}</label>
-          <select
-            class="select"
-            id="{uid}-encoding"
-            value={shown.encoding}
-            onchange={({ currentTarget: { value } }) => void open(shown.blob, value as Encoding)}
-          >
-            {#each ENCODINGS as one (one)}<option value={one}>{ENCODING_NAMES[one]}</option>{/each}
-          </select>
-        </div>
+    {#snippet choice()}
+      <ReadingChoice {readings} chosen={shown.encoding} onchoose={(encoding) => void choose(shown.blob, encoding)} />
+    {/snippet}
+    {#if shown.sheets.length === 0}
+      {@render choice()}
+    {:else if readings.length > 1 || (shown.encoding === 'utf-8' && /[^\s -~]/.test(text))}
+      <details
+        bind:open={showsReadings}
+        ontoggle={({ currentTarget }) => currentTarget.open && void findReadings(shown)}
+      >
+        <summary class="unfolds muted small" bind:this={summary}>{m.roster_encoding_change()}</summary>
+        {#if showsReadings}{@render choice()}{/if}
       </details>
     {/if}
     {#if shown.sheets.length > 1}
@@ -170,6 +191,7 @@
       </select>
     {/if}
   {/if}
+  <p class="hidden" aria-live="polite">{file?.sheets.length === 0 ? m.roster_reading() : ''}</p>
   {#if onhidden === undefined && hidden.length > 0}
     <RowsChoice
       label={m.roster_leave_out_hidden({ count: hidden.length })}

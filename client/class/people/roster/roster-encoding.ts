@@ -1,7 +1,7 @@
-/** The text encodings in which a spreadsheet's file can be read. */
+/** The ways in which a spreadsheet's file can be read. Nothing in an older file says which is right, so the user is asked. */
 import { decodeStrictly, unicodeOf } from '#shared/files/text-file.ts';
 
-/** The browser's label of each encoding, and a display name that is the same in every language. All that `chardet` finds are here. */
+/** The browser's label of each encoding, and a display name that is the same in every language. */
 export const ENCODING_NAMES = {
   'utf-8': 'UTF-8',
   'utf-16le': 'UTF-16 LE',
@@ -33,16 +33,94 @@ export const ENCODING_NAMES = {
 export type Encoding = keyof typeof ENCODING_NAMES;
 export const ENCODINGS = Object.keys(ENCODING_NAMES) as readonly Encoding[];
 
+const hasMark = (bytes: Uint8Array): boolean => bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
+
+/** A program may have put UTF-8's byte order mark in front of text in another encoding. */
 export function decodeText(bytes: Uint8Array, encoding: Encoding): string {
-  return new TextDecoder(encoding).decode(bytes);
+  return new TextDecoder(encoding).decode(withoutMark(bytes));
 }
 
-/** A file that is neither valid Unicode nor marked as such is read as `chardet` says. Only then is that library loaded. */
-export async function guessEncoding(bytes: Uint8Array): Promise<Encoding> {
+const withoutMark = (bytes: Uint8Array): Uint8Array => (hasMark(bytes) ? bytes.subarray(3) : bytes);
+
+/** Null unless the file is UTF-16 or valid UTF-8. */
+export function unicodeEncodingOf(bytes: Uint8Array): Encoding | null {
   const unicode = unicodeOf(bytes);
-  const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
-  if (unicode !== 'utf-8' || hasMark || decodeStrictly(bytes, unicode) !== null) return unicode;
-  const { detect } = await import('chardet');
-  // The decoder turns the library's name into the browser's label, such as ISO-8859-1 into windows-1252.
-  return new TextDecoder(detect(bytes) ?? undefined).encoding as Encoding;
+  return unicode !== 'utf-8' || decodeStrictly(bytes, unicode) !== null ? unicode : null;
+}
+
+export interface Reading {
+  readonly encoding: Encoding;
+  /** A few cells as this encoding reads them. They are the same cells in every reading, and tell all of them apart. */
+  readonly samples: readonly string[];
+}
+
+/** Bytes that an encoding doesn't define are read as U+FFFD or as one of these control characters. */
+const UNDEFINED = /[\u0080-\u009F\uFFFD]/;
+
+/**
+ * The different texts that a file may be, other than UTF-16. Those that `chardet` suggests come first, in its order. It misses
+ * the right one for many a list of names, so they are followed by every other encoding that defines all the file's bytes.
+ */
+export async function readingsOf(bytes: Uint8Array): Promise<readonly Reading[]> {
+  const { analyse } = await import('chardet');
+  const suggested = analyse(bytes).flatMap(({ name }) => encodingCalled(name) ?? []);
+  const byText = new Map<string, Encoding>();
+  for (const encoding of new Set([unicodeEncodingOf(bytes) ?? [], suggested, ENCODINGS].flat())) {
+    if (encoding.startsWith('utf-16')) continue;
+    const text = decodeText(bytes, encoding);
+    if (!byText.has(text) && (suggested.includes(encoding) || !UNDEFINED.test(text))) byText.set(text, encoding);
+  }
+  return withSamples([...byText.values()], cellsIn(withoutMark(bytes)));
+}
+
+/** The decoder turns the library's name into the browser's label, such as ISO-8859-1 into windows-1252. */
+function encodingCalled(name: string): Encoding | undefined {
+  try {
+    const { encoding } = new TextDecoder(name);
+    return ENCODINGS.find((one) => one === encoding);
+  } catch {
+    return undefined;
+  }
+}
+
+/** A longer cell is a comment or a title, and is shown word by word. */
+const LONGEST_SAMPLE = 60;
+
+/**
+ * The cells that aren't plain ASCII, with a character for each byte. Names come first, because unlike groups and departments
+ * they differ from row to row, and a column is taken from its end, away from the heading.
+ */
+function cellsIn(bytes: Uint8Array): readonly string[] {
+  const lines = Array.from(bytes, (byte) => String.fromCharCode(byte))
+    .join('')
+    .split(/[\r\n]+/);
+  const columns: Set<string>[] = [];
+  const words: string[] = [];
+  // No older encoding uses the bytes of these separators within a character, except for ISO-2022-JP after its escape.
+  for (const line of lines.toReversed())
+    for (const [i, cell] of (line.includes('\x1B') ? [line] : line.split(/[\t,;<>]/)).entries()) {
+      if (/^[ -~]*$/.test(cell)) continue;
+      if (cell.length <= LONGEST_SAMPLE) (columns[i] ??= new Set()).add(cell.replaceAll(/^[ "]+|[ "]+$/g, ''));
+      else for (const word of cell.split(' ')) if (/[^ -~]/.test(word)) words.push(word);
+    }
+  const varied = columns.filter(Boolean).sort((a, b) => b.size - a.size);
+  return [...new Set([...varied.flatMap((column) => [...column]), ...words])];
+}
+
+const FEWEST_SAMPLES = 3;
+
+/** Takes the first cells, and then each one that tells apart two readings which have looked the same so far. */
+function withSamples(encodings: readonly Encoding[], cells: readonly string[]): readonly Reading[] {
+  const variety = (all: readonly Reading[]): number => new Set(all.map(({ samples }) => samples.join('\n'))).size;
+  let readings: readonly Reading[] = encodings.map((encoding) => ({ encoding, samples: [] }));
+  for (const [i, cell] of cells.entries()) {
+    if (i >= FEWEST_SAMPLES && variety(readings) === readings.length) break;
+    const bytes = Uint8Array.from(cell, (character) => character.charCodeAt(0));
+    const next = readings.map(({ encoding, samples }) => ({
+      encoding,
+      samples: [...samples, decodeText(bytes, encoding)],
+    }));
+    if (i < FEWEST_SAMPLES || variety(next) > variety(readings)) readings = next;
+  }
+  return readings;
 }

@@ -1,6 +1,6 @@
 /** Opens a roster file by its content, because the name says little: an ".xls" is often text or a web page. */
 import { sizeFault, unicodeOf } from '#shared/files/text-file.ts';
-import { decodeText, guessEncoding, type Encoding } from './roster-encoding.ts';
+import { decodeText, readingsOf, unicodeEncodingOf, type Encoding, type Reading } from './roster-encoding.ts';
 import {
   checkedSheet,
   MAX_SHEET_CELLS,
@@ -17,8 +17,11 @@ export type RosterFile =
   | RosterRefusal
   | { readonly sheets: readonly RosterSheet[]; readonly encoding: Encoding | null };
 
-/** `chosen`: the encoding that the user chose, instead of the guess. */
-export async function openRoster(file: Blob, chosen?: Encoding): Promise<RosterFile> {
+/** A file that can be read in several ways is not opened until the user has `chosen` one of its `readings`. */
+export async function openRoster(
+  file: Blob,
+  chosen?: Encoding,
+): Promise<RosterFile | { readonly readings: readonly Reading[] }> {
   if (sizeFault('roster', file.size) !== null) return { refused: 'too-large' };
   const bytes = new Uint8Array(await file.arrayBuffer());
   const start = String.fromCharCode(...bytes.subarray(0, 8));
@@ -35,7 +38,10 @@ export async function openRoster(file: Blob, chosen?: Encoding): Promise<RosterF
   if ((sample.match(/[\0-\x08\x0E-\x19]/g) ?? []).length > 1 + sample.length / 50) return { refused: 'binary' };
   const [format] = TEXT_FORMATS.find(([, sign]) => sign.test(sample)) ?? [];
   if (format !== undefined) return { refused: 'format', format };
-  const encoding = chosen ?? (await guessEncoding(bytes));
+  const known = chosen ?? unicodeEncodingOf(bytes);
+  const readings = known === null ? await readingsOf(bytes) : [];
+  const encoding = known ?? readings[0]?.encoding;
+  if (encoding === undefined || readings.length > 1) return { readings };
   const text = decodeText(bytes, encoding);
   const isPage = /^\s*<[!?a-z]/i.test(text) && /<(html|table)\b/i.test(text);
   if (isPage && text.split(/<tr\b/i, MAX_SHEET_LINES + 1).length > MAX_SHEET_LINES) return { refused: 'too-long' };

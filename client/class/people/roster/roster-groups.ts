@@ -9,6 +9,7 @@ import {
   withMeetsWith,
   sectionIn,
   fingerprint,
+  recognise,
   type RosterEntry,
 } from '#shared/class/people/roster/roster.ts';
 import { nameKey, tidyText } from '#shared/engine/room/names.ts';
@@ -141,12 +142,18 @@ export function groupingOf(
   );
   const isTicked = (name: string): boolean => ticks.get(name) ?? (isSection(name) || fresh.has(name));
 
-  const stored = new Map(roster.map((entry) => [fingerprint(entry), sectionIn(entry)]));
+  const stored = new Map([...recognise(roster, students, 'add')].map(([old, entry]) => [entry, old]));
+  /** The section that the instructor gave a student before, or null if they were offered the same ones and chose none. */
+  const earlierPick = (old: RosterEntry | undefined, options: readonly Section[]): GroupMember['section'] => {
+    if (old?.meetsWith !== null) return options.find((one) => old && one === sectionIn(old));
+    const offered = namesIn(read(old.section ?? ''), isSection).filter(isSection);
+    return options.every((one) => offered.includes(one)) ? null : undefined;
+  };
   const members = students.map((entry, i): GroupMember => {
     const cells = groupCells[i] ?? [];
     const options = inOrder(namesOf(cells, isTicked).filter(isTicked));
     const key = fingerprint(entry) + JSON.stringify(options);
-    const picked = picks.has(key) ? picks.get(key) : options.find((one) => one === stored.get(fingerprint(entry)));
+    const picked = picks.has(key) ? picks.get(key) : earlierPick(stored.get(entry), options);
     return { key, entry, cells, options, section: options.length > 1 ? picked : (options[0] ?? null) };
   });
   const byGroup = grouped(groupCells, (cells) => namesOf(cells, isTicked));

@@ -1,4 +1,4 @@
-import { recognise, rosterChange, type RosterEntry } from '#shared/class/people/roster/roster.ts';
+import { recognise, rosterChange, type RosterEntry, type Unticked } from '#shared/class/people/roster/roster.ts';
 
 /** The roster entries that appear in the uploaded list only in rows that are left out. */
 export function leaversOn(
@@ -15,7 +15,8 @@ export function withoutLeavers(
   roster: readonly RosterEntry[],
   students: readonly RosterEntry[],
   leavers: readonly RosterEntry[],
+  unticked: Unticked,
 ): readonly RosterEntry[] {
-  const after = rosterChange(roster, students, 'add');
+  const after = rosterChange(roster, students, 'add', unticked);
   return after.roster.filter((entry) => !leavers.includes(after.earlier.get(entry) ?? entry));
 }

@@ -7,8 +7,10 @@ import {
   identifiersOf,
   recognise,
   rosterKeysOf,
+  sameAccount,
   type RosterCorrection,
   type RosterEntry,
+  type StudentKey,
 } from '#shared/class/people/roster/roster.ts';
 import { plainKey } from '#shared/engine/room/names.ts';
 import { unpadded } from './roster-numbers.ts';
@@ -21,36 +23,59 @@ export interface Lookalike {
   readonly stored: readonly RosterEntry[];
 }
 
+/** An uploaded student whose address or other identifier differs from a stored one's. Only the instructor knows whether it has changed. */
+export interface IdentityQuestion extends Lookalike {
+  /** Null: a different student. Undefined until the instructor has said. */
+  readonly answer: RosterEntry | null | undefined;
+}
+
 interface MatchOptions {
   readonly mode: 'add' | 'replace';
   /** If false, lookalikes are new students. */
   readonly mergesLookalikes: boolean;
+  /** For an uploaded student, the key of the stored one who is the same person, or null if nobody is. */
+  readonly answerFor?: (entry: RosterEntry) => StudentKey | null | undefined;
+  /** The LMS accounts that match by nothing else. */
+  readonly apart?: readonly string[];
 }
 
-interface MatchedList extends Pick<Roster, 'students' | 'groupCells' | 'leftOut'> {
+export type UploadedList = Pick<Roster, 'students' | 'groupCells' | 'leftOut' | 'namedByProfile'>;
+
+interface MatchedList extends Omit<UploadedList, 'namedByProfile'> {
+  /** Each of `students` as the list has them. */
+  readonly written: readonly RosterEntry[];
   readonly lookalikes: readonly Lookalike[];
-  /** These give stored lookalikes the identifiers that they are sent with, such as an ID with its zeros back. */
+  readonly questions: readonly IdentityQuestion[];
+  /** These give stored students the identifiers that they are sent with, such as an ID with its zeros back or a new address. */
   readonly corrections: readonly RosterCorrection[];
 }
 
 export function matchedWith(
   stored: readonly RosterEntry[],
-  { students, groupCells, leftOut, namedByProfile }: Roster,
-  { mode, mergesLookalikes }: MatchOptions,
+  { students, groupCells, leftOut, namedByProfile }: UploadedList,
+  { mode, mergesLookalikes, answerFor, apart = [] }: MatchOptions,
 ): MatchedList {
   const isNamed = (entry: RosterEntry): boolean => hasName(entry) && !namedByProfile.has(entry);
-  const known = new Map([...recognise(stored, students, mode)].map(([old, entry]) => [entry, old]));
+  const known = new Map([...recognise(stored, students, mode, apart)].map(([old, entry]) => [entry, old]));
   const taken = new Set(known.values());
-  const candidates = lookalikesAmong(
-    stored.filter((old) => !taken.has(old)),
-    students.filter((entry) => !known.has(entry)),
-    isNamed,
-  );
+  const olds = stored.filter((old) => !taken.has(old));
+  const news = students.filter((entry) => !known.has(entry) && !apart.includes(entry.lmsId ?? ''));
+  const candidates = lookalikesAmong(olds, news, isNamed, seemSame);
   const clear = clearMatches(candidates);
   // An unclear row can't be left out of a list that replaces the roster, or its student would be on neither.
   const lookalikes = candidates.filter(({ entry }) => mode === 'add' || clear.has(entry));
-  const merged = mergesLookalikes ? clear : new Map<RosterEntry, RosterEntry>();
   const unclear = new Set(lookalikes.flatMap(({ entry }) => (mergesLookalikes && !clear.has(entry) ? [entry] : [])));
+  const changed = lookalikesAmong(
+    olds.filter((old) => !lookalikes.some((one) => one.stored.includes(old))),
+    news.filter((entry) => !lookalikes.some((one) => one.entry === entry)),
+    isNamed,
+    mayHaveChanged,
+  );
+  const questions = answered(changed, stored, answerFor);
+  const merged = new Map([
+    ...(mergesLookalikes ? clear : []),
+    ...questions.flatMap(({ entry, answer }) => (answer ? [[entry, answer] as const] : [])),
+  ]);
 
   const asSent = (entry: RosterEntry): RosterEntry => {
     const lookalike = merged.get(entry);
@@ -60,14 +85,32 @@ export function matchedWith(
     const named = isNamed(entry) ? entry : withNameOf(old, entry);
     return { ...named, id: fuller(entry.id, old.id), username: fuller(entry.username, old.username) };
   };
-  const leavers = clearMatches(lookalikesAmong(stored, leftOut, isNamed));
+  const leavers = clearMatches(lookalikesAmong(stored, leftOut, isNamed, seemSame));
+  const written = students.filter((entry) => !unclear.has(entry));
   return {
-    students: students.filter((entry) => !unclear.has(entry)).map(asSent),
+    students: written.map(asSent),
+    written,
     groupCells: students.flatMap((entry, i) => (unclear.has(entry) ? [] : [groupCells[i] ?? []])),
     leftOut: leftOut.map((entry) => leavers.get(entry) ?? entry),
     lookalikes,
+    questions,
     corrections: correctionsFor(stored, merged),
   };
+}
+
+/** A stored student can be the answer to only one question. A later question with the same answer stays open. */
+function answered(
+  changed: readonly Lookalike[],
+  roster: readonly RosterEntry[],
+  answerFor: MatchOptions['answerFor'],
+): readonly IdentityQuestion[] {
+  const keys = rosterKeysOf(roster);
+  const free = new Set(roster);
+  return changed.map(({ entry, stored }) => {
+    const key = answerFor?.(entry);
+    const answer = key === null ? null : stored.find((old) => keys[roster.indexOf(old)] === key && free.delete(old));
+    return { entry, stored, answer };
+  });
 }
 
 /** In a list without names, an identifier stands in for the name. */
@@ -96,9 +139,10 @@ function correctionsFor(
 ): readonly RosterCorrection[] {
   const keys = rosterKeysOf(stored);
   return [...matches].flatMap(([entry, old]) => {
-    const { id, username } = asStored(entry, old);
+    const { id, email, username } = asStored(entry, old);
+    if (id === old.id && email === old.email && username === old.username) return [];
     const key = keys[stored.indexOf(old)] ?? '';
-    return id === old.id && username === old.username ? [] : [{ key, name: old.name, id, username }];
+    return [{ key, name: old.name, id, username, ...(email !== old.email && { email }) }];
   });
 }
 
@@ -143,25 +187,43 @@ function traitsOf(entry: RosterEntry, isNamed: boolean): Traits {
   };
 }
 
+const namesFit = (a: Traits, b: Traits): boolean =>
+  !a.isNamed || !b.isNamed || a.words.some((word) => b.words.includes(word));
+
+const shareLogin = (a: Traits, b: Traits): boolean => a.logins.some((login) => b.logins.includes(login));
+
+function shareName(a: Traits, b: Traits): boolean {
+  const suffixesDiffer = a.suffix !== '' && b.suffix !== '' && a.suffix !== b.suffix;
+  return !suffixesDiffer && a.words.length === b.words.length && a.words.every((word, i) => word === b.words[i]);
+}
+
+/** The index in `IDENTIFIER_FIELDS` of the strongest identifier that both have, or -1. */
+const strongestOf = (a: Traits, b: Traits): number => a.keys.findIndex((key, i) => key !== '' && b.keys[i] !== '');
+
 /** The strongest identifier that both have decides, if the names allow it. Without one, a login or the name does. */
 function seemSame(a: Traits, b: Traits): boolean {
-  const namesFit = !a.isNamed || !b.isNamed || a.words.some((word) => b.words.includes(word));
-  const strongest = a.keys.findIndex((key, i) => key !== '' && b.keys[i] !== '');
-  if (strongest !== -1) return namesFit && isSameKey(a.keys[strongest] ?? '', b.keys[strongest] ?? '');
-  if (namesFit && a.logins.some((login) => b.logins.includes(login))) return true;
-  const suffixesDiffer = a.suffix !== '' && b.suffix !== '' && a.suffix !== b.suffix;
-  return !suffixesDiffer && a.words.join() === b.words.join();
+  const strongest = strongestOf(a, b);
+  if (strongest !== -1) return namesFit(a, b) && isSameKey(a.keys[strongest] ?? '', b.keys[strongest] ?? '');
+  return (namesFit(a, b) && shareLogin(a, b)) || shareName(a, b);
+}
+
+/** Addresses and usernames change, so the same name is enough. IDs hardly do, so another one needs the same login as well. */
+function mayHaveChanged(a: Traits, b: Traits): boolean {
+  const differing = IDENTIFIER_FIELDS[strongestOf(a, b)];
+  if (differing === undefined || differing === 'canvasId') return false;
+  return (namesFit(a, b) && shareLogin(a, b)) || (differing !== 'id' && shareName(a, b));
 }
 
 function lookalikesAmong(
   stored: readonly RosterEntry[],
   uploaded: readonly RosterEntry[],
   isNamed: (entry: RosterEntry) => boolean,
+  areAlike: typeof seemSame,
 ): readonly Lookalike[] {
   const olds = stored.map((entry) => traitsOf(entry, hasName(entry)));
   return uploaded.flatMap((entry) => {
     const traits = traitsOf(entry, isNamed(entry));
-    const alike = olds.filter((old) => seemSame(old, traits));
+    const alike = olds.filter((old) => areAlike(old, traits) && sameAccount(old.entry, entry) !== false);
     return alike.length === 0 ? [] : [{ entry, stored: alike.map((old) => old.entry) }];
   });
 }

@@ -92,6 +92,9 @@ export interface Roster {
   readonly listed: readonly Pick<Listed, 'entry' | 'cells' | 'isProfileName'>[];
 }
 
+/** A list may be longer than a roster, because people can be unticked. Beyond this, it isn't checked or compared. */
+export const MAX_LISTED = 2 * MAX_NAMES;
+
 const ROWS_SHOWN = 3;
 /** A workbook may have thousands of sheets. The user can still choose a later one. */
 const SHEETS_COMPARED = 20;
@@ -430,7 +433,7 @@ function sorted(
     ...students.flatMap(duplicatesIn),
   ];
   const kept = students.map(keptOf).sort(byPosition);
-  return { kept, remarks, doubts: kept.length > MAX_NAMES ? [] : doubtsAbout(kept, head) };
+  return { kept, remarks, doubts: kept.length > MAX_LISTED ? [] : doubtsAbout(kept, head) };
 }
 
 const byPosition = (a: Listed, b: Listed): number => a.position - b.position;

@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test, vi } from 'vitest';
-import { ENCODINGS, type Encoding } from '#client/class/people/roster/roster-encoding.ts';
+import type { Encoding } from '#client/class/people/roster/roster-encoding.ts';
 import { openRoster } from '#client/class/people/roster/roster-file.ts';
 import { likeliestSheet, parseRoster } from '#client/class/people/roster/roster.ts';
 import { relationship, workbook, workbookOf } from '../../../support/workbook.ts';
 
 async function read(content: Uint8Array | string, encoding?: Encoding) {
   const file = await openRoster(new Blob([content]), encoding);
-  if ('refused' in file) return file;
+  if (!('sheets' in file)) return file;
   const { students, doubts } = parseRoster(file.sheets[likeliestSheet(file.sheets)]?.text ?? '');
   return {
     encoding: file.encoding,
@@ -177,28 +177,41 @@ describe('text', () => {
     ['windows-1256', 'محمد علي', 'e3cde3cf20dae1ed'],
     ['windows-1257', 'Jānis Bērziņš', '4ae26e69732042e7727a69f2f0'],
     ['macintosh', 'Jörg Müller', '4a9a7267204d9f6c6c6572'],
-  ])('with the encoding %s chosen, reads the name %s', async (encoding, name, hex) => {
-    const bytes = Buffer.concat([Buffer.from(hex, 'hex'), Buffer.from(',7001\r\n')]);
-    expect(await read(bytes, encoding)).toMatchObject({ encoding, students: [`${name} 7001`] });
-    // One name is too little to guess from, but the menu must be able to show the guess.
-    expect(ENCODINGS).toContain((await read(bytes)).encoding);
-  });
+  ])(
+    'a file in %s offers the name %s among its readings, and has it once that is chosen',
+    async (encoding, name, hex) => {
+      const bytes = Buffer.concat([Buffer.from(hex, 'hex'), Buffer.from(',7001\r\n')]);
+      const offered = (await read(bytes)).readings.filter(({ samples }) => samples.includes(name));
+      expect(offered).toHaveLength(1);
+      for (const chosen of [encoding, offered[0].encoding])
+        expect(await read(bytes, chosen)).toMatchObject({ students: [`${name} 7001`] });
+    },
+  );
 
   test.each([
     ['koi8-r', 'Анна Иванова', 'e1cecec120e9d7c1cecfd7c1'],
     ['windows-1251', 'Анна Иванова', 'c0edede020c8e2e0edeee2e0'],
     ['iso-8859-7', 'Νίκος Παππάς', 'cddfeaeff220d0e1f0f0dcf2'],
     ['windows-1252', 'José Muñoz', '4a6f73e9204d75f16f7a'],
-  ])('detects the encoding %s and reads the name %s', async (encoding, name, hex) => {
+  ])('offers the library’s suggestion first, but still asks: %s, %s', async (encoding, name, hex) => {
     const bytes = Buffer.concat([Buffer.from(hex, 'hex'), Buffer.from(',7001\r\n')]);
-    expect(await read(bytes)).toMatchObject({ encoding, students: [`${name} 7001`] });
+    expect((await read(bytes)).readings[0]).toEqual({ encoding, samples: [name] });
   });
 
-  test('the user’s choice of encoding overrides the guess', async () => {
-    const bytes = Buffer.from('Søren,7001', 'latin1');
-    expect(await read(bytes)).toMatchObject({ students: ['Søren 7001'] });
-    expect(await read(bytes, 'windows-1250')).toMatchObject({ students: ['Sřren 7001'] });
-    expect(await read(bytes, 'utf-8')).toMatchObject({ doubts: ['garbled'] });
+  test('encodings that give the same text are one reading', async () => {
+    const { readings } = await read(Buffer.from('Jürgen Müller,7001', 'latin1'));
+    const names = readings.map(({ samples }) => samples.join());
+    expect(names).toContain('Jürgen Müller');
+    expect(new Set(names).size).toBe(names.length);
+  });
+
+  test('the samples are names, and include the only one in which two readings differ', async () => {
+    const rows = ['Søren Dahl', 'Jörg Ott', 'Zoë Moss', 'José Paz', 'René Roy'].map((name) => `Génie,${name}`);
+    const { readings } = await read(Buffer.from(['Département,Élève', ...rows].join('\r\n'), 'latin1'));
+    const samples = readings.map((one) => one.samples.join());
+    expect(new Set(samples).size).toBe(samples.length);
+    for (const name of ['Søren', 'Sřren'])
+      expect(samples).toContainEqual(expect.stringMatching(`^René Roy,José Paz,Zoë Moss,.*${name} Dahl`));
   });
 });
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { decodeText, ENCODINGS, guessEncoding } from '#client/class/people/roster/roster-encoding.ts';
+import { decodeText, ENCODINGS, readingsOf, unicodeEncodingOf } from '#client/class/people/roster/roster-encoding.ts';
 import { parseRoster } from '#client/class/people/roster/roster.ts';
 
 const names = (text: string) => parseRoster(text).students.map(({ name }) => name);
@@ -201,15 +201,15 @@ describe('files', () => {
     ],
   ] as const)('a roster saved by a spreadsheet keeps its names: %s is read as %s', async (name, encoding, found) => {
     const bytes = read(name);
-    expect(await guessEncoding(bytes)).toBe(encoding);
+    expect(unicodeEncodingOf(bytes) ?? (await readingsOf(bytes))[0].encoding).toBe(encoding);
     expect(entries(decodeText(bytes, encoding))).toEqual(found);
   });
 
-  test('UTF-16 is detected without a byte order mark, in either byte order', async () => {
+  test('UTF-16 is detected without a byte order mark, in either byte order', () => {
     const bytes = read('utf-16.txt').slice(2);
-    expect(await guessEncoding(bytes)).toBe('utf-16le');
+    expect(unicodeEncodingOf(bytes)).toBe('utf-16le');
     const turned = bytes.map((_, i) => bytes[i % 2 === 0 ? i + 1 : i - 1] ?? 0);
-    expect(await guessEncoding(turned)).toBe('utf-16be');
+    expect(unicodeEncodingOf(turned)).toBe('utf-16be');
     expect(decodeText(turned, 'utf-16be')).toBe(decodeText(bytes, 'utf-16le'));
   });
 

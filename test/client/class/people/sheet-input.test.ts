@@ -1,5 +1,5 @@
 /** Rosters and sheets of marks share one reader, which refuses an oversized table before anything parses or shows it. */
-import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { openRoster } from '#client/class/people/roster/roster-file.ts';
 import SheetInput from '#client/class/people/roster/SheetInput.svelte';
@@ -51,23 +51,45 @@ test('a workbook’s other sheets can be chosen when one is too long', async () 
   expect([field.value, screen.queryByRole('alert')]).toEqual(['Ann', null]);
 });
 
+async function choose(bytes) {
+  const shown = show();
+  const input = screen.getByLabelText(/^Choose a file/);
+  Object.defineProperty(input, 'files', { value: [new File([bytes], 'list.csv')] });
+  await fireEvent.change(input);
+  await screen.findByText('list.csv');
+  return shown;
+}
+
+const question = () => screen.queryByRole('group', { name: /spells the names correctly/ });
+
 test.each([
-  ['UTF-8', Buffer.from('Jürgen Müller'), false],
-  ['UTF-16', Buffer.from('\uFEFFJürgen Müller', 'utf16le'), false],
-  ['a guessed encoding', Buffer.from('Jürgen Müller', 'latin1'), true],
-  ['damaged UTF-8', Buffer.from('\xEF\xBB\xBFJürgen Müller', 'latin1'), true],
-])(
-  'the encoding menu is folded for clean Unicode, and otherwise open below a line that names the encoding: %s',
-  async (_, bytes, isOpen) => {
-    show();
-    const input = screen.getByLabelText(/^Choose a file/);
-    Object.defineProperty(input, 'files', { value: [new File([bytes], 'list.csv')] });
-    await fireEvent.change(input);
-    expect((await screen.findByLabelText(/another encoding/)).closest('details').open).toBe(isOpen);
-    const name = screen.getByRole<HTMLSelectElement>('combobox').selectedOptions[0].textContent;
-    expect(screen.queryByRole('status')?.textContent.includes(`was read as “${name}”`) ?? false).toBe(isOpen);
-  },
-);
+  ['UTF-8', Buffer.from('Jürgen Müller')],
+  ['UTF-16', Buffer.from('\uFEFFJürgen Müller', 'utf16le')],
+])('a file in %s is read without a question', async (_, bytes) => {
+  const { field } = await choose(bytes);
+  expect([field.value, question()]).toEqual(['Jürgen Müller', null]);
+});
+
+test.each([
+  ['Windows-1252', Buffer.from('Jürgen Müller', 'latin1')],
+  ['Windows-1252 behind a byte order mark', Buffer.from('\xEF\xBB\xBFJürgen Müller', 'latin1')],
+])('a file in %s gives no text until a reading is chosen', async (_, bytes) => {
+  const { onchange } = await choose(bytes);
+  expect(onchange.mock.calls).toEqual([['', true]]);
+  await fireEvent.click(screen.getByRole('button', { name: /^Jürgen Müller/ }));
+  await waitFor(() => expect(document.activeElement.textContent).toBe('Names look wrong?'));
+  expect(onchange).toHaveBeenLastCalledWith('Jürgen Müller', true);
+  expect(question()).toBeNull();
+});
+
+test('a name in GBK that happens to be valid UTF-8 can still be read correctly', async () => {
+  const { field } = await choose(Buffer.from('d6a3ceb0', 'hex'));
+  const details = screen.getByText('Names look wrong?').closest('details');
+  details.open = true;
+  await fireEvent(details, new Event('toggle'));
+  await fireEvent.click(await screen.findByRole('button', { name: /^郑伟/ }));
+  await waitFor(() => expect(field.value).toBe('郑伟'));
+});
 
 test('a workbook’s hidden rows are listed, and once left out stay out while the text is edited', async () => {
   const { field, onchange } = show();

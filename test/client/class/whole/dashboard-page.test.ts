@@ -140,7 +140,7 @@ test('a pasted roster is uploaded without the empty line that it warned about', 
   render(RosterCard, { view, model });
   await fireEvent.input(screen.getByLabelText(/^Paste names, one per line/), { target: { value: 'Ann\n\nBob' } });
   expect(screen.getByText('Line 2 is empty')).toBeTruthy();
-  await fireEvent.click(screen.getByRole('checkbox'));
+  await fireEvent.click(screen.getByRole('checkbox', { name: /^Only allow/ }));
   await upload();
   expect(request).toHaveBeenCalledWith('roster', {
     students: listed('Ann', 'Bob'),
@@ -201,12 +201,12 @@ test('staff are listed as left out, and an entry that was misread earlier is cor
 test('a roster file’s columns show their detected roles, which the instructor can change', async () => {
   const { model, request } = previewing(dashboardView());
   render(RosterCard, { view: dashboardView(), model });
-  // In GBK, and too short for the guess to be right.
+  // In GBK, and too short for the library to put that first.
   const bytes = [0xd0, 0xd5, 0xc3, 0xfb, 44, 65, 10, 0xc0, 0xee, 0xc4, 0xc8, 44, 49, 50, 51, 52];
   const input = screen.getByLabelText<HTMLInputElement>(/^Choose a file/);
   Object.defineProperty(input, 'files', { value: [new File([new Uint8Array(bytes)], 'list.csv')] });
   await fireEvent.change(input);
-  await fireEvent.change(await screen.findByLabelText(/another encoding/), { target: { value: 'gb18030' } });
+  await fireEvent.click(await screen.findByRole('button', { name: /^李娜/ }));
   expect((await screen.findByRole<HTMLSelectElement>('combobox', { name: 'Column 1: 姓名' })).value).toBe('name');
   const column = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Column 2: A' });
   expect(column.value).toBe('id');
