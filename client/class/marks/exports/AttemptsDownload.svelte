@@ -30,7 +30,7 @@
 <div class="line-2">
   <SectionFilter {view} bind:section />
   <CsvButton
-    name="assignment-{assignment.assignment}{sectionFileSuffix(section)}.csv"
+    stem="assignment-{assignment.assignment}{sectionFileSuffix(section)}"
     label={m.assign_csv()}
     text={attemptsText}
   />

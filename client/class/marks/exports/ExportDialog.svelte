@@ -1,9 +1,16 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { countedColumns, isFlagged, type Gradebook, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
+  import {
+    averageOf,
+    countedColumns,
+    isCounted,
+    isFlagged,
+    type Gradebook,
+    type GradebookColumn,
+  } from '#shared/class/marks/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
-  import { FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
+  import { datedName, FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
   import { m } from '#messages';
   import Choice from '#client/ui/parts/Choice.svelte';
@@ -14,7 +21,14 @@
   import { markKindWords } from '#client/ui/words/marks.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import { fetchDetailColumns } from './column-details.ts';
-  import { canvasTitle, columnTitle, gradeFile, type GradeFileOptions, type Omission } from './grade-files.ts';
+  import {
+    canvasTitle,
+    columnTitle,
+    gradeFile,
+    gradeItemTitle,
+    type GradeFileOptions,
+    type Omission,
+  } from './grade-files.ts';
   import { columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
   import SectionFilter from '../../people/sections/SectionFilter.svelte';
   import RecordNotices from '../../people/records/RecordNotices.svelte';
@@ -59,7 +73,8 @@
   /** Null until the instructor has chosen. */
   let picked = $state.raw(untrack(() => (only === undefined ? null : [only])));
   let isDetailed = $state(untrack(() => only !== undefined));
-  let withAverage = $state(false);
+  let wantsAverage = $state(false);
+  let keepsBonus = $state(false);
   let hasPlainNames = $state(false);
   let hasEarlierTitle = $state(false);
   let isBusy = $state(false);
@@ -71,7 +86,10 @@
 
   const book = $derived({ ...shown, gradeBy });
   const isSheet = $derived(format === 'spreadsheet');
+  /** Moodle and Canvas add every imported column to the course's total, so the average goes instead of the marks, not beside them. */
+  const isAverage = $derived(wantsAverage && !isSheet);
   const chosen = $derived.by(() => {
+    if (isAverage) return [];
     const counted = countedColumns(book, book.gradeBy);
     return book.columns.filter(({ id }, i) => picked?.includes(id) ?? (isSheet || counted.includes(i)));
   });
@@ -82,7 +100,8 @@
     format,
     code: view.code,
     columns: ids,
-    withAverage,
+    withAverage: isAverage,
+    keepsBonus,
     section,
     namesMark: !hasPlainNames,
     title: hasEarlierTitle ? earlierTitle : undefined,
@@ -91,19 +110,21 @@
   /** The preview needs no columns, because they don't affect which students are in the file. */
   const preview = $derived(gradeFile(book, { format, code: view.code, columns: [], section }));
   const hasBonus = $derived(
-    chosen.some((one) => book.rows.some(({ marks }) => (marks[book.columns.indexOf(one)]?.[gradeBy] ?? 0) > 100)),
+    isAverage
+      ? book.rows.some((row) => (averageOf(book, row, gradeBy) ?? 0) > 100)
+      : chosen.some((one) => book.rows.some(({ marks }) => (marks[book.columns.indexOf(one)]?.[gradeBy] ?? 0) > 100)),
   );
   const unsettled = $derived(
     book.rows
       .filter((row) => row.conflicts !== undefined && (section === null || row.section === section))
       .flatMap((row) =>
-        chosen
+        (isAverage ? book.columns.filter(isCounted) : chosen)
           .filter((column) => isFlagged(book, row, book.columns.indexOf(column)))
           .map((column) => m.assign_about({ what: row.name ?? m.room_nameless(), title: columnWords(column) })),
       ),
   );
   const hasRoster = $derived(book.rows.some(({ key }) => key !== undefined));
-  const canSave = $derived((chosen.length > 0 || (withAverage && !isSheet)) && preview.students > 0 && !isBusy);
+  const canSave = $derived((chosen.length > 0 || isAverage) && preview.students > 0 && !isBusy);
 
   /** The name that this column had when earlier releases exported it alone, if that was different. */
   function earlierTitleOf(column: GradebookColumn): string | undefined {
@@ -113,13 +134,13 @@
 
   function fileStem(column: GradebookColumn | undefined): string {
     const what = isSheet ? 'grades' : format;
-    if (column === undefined) return `three-armies-${view.code}-term-${what}`;
+    if (column === undefined) return `three-armies-${view.code}-${isAverage ? 'average' : 'term'}-${what}`;
     if (column.kind === 'homework') return `assignment-${column.assignment}-${what}`;
     return `three-armies-${view.code}${column.id === 'meeting_1' ? '' : `-${column.id.replaceAll('_', '-')}`}-${what}`;
   }
 
   const fileName = (stem: string, mark: MarkKind | null): string =>
-    `${stem}${sectionFileSuffix(section)}${mark === null ? '' : `-${mark}`}.csv`;
+    datedName(`${stem}${sectionFileSuffix(section)}${mark === null ? '' : `-${mark}`}`, 'csv');
 
   /** Refreshes the gradebook after the meeting ends, because that may add its column or make the column count. */
   async function showEnded(): Promise<void> {
@@ -182,25 +203,44 @@
       }}
     />
     <SectionFilter {view} bind:section />
-    <fieldset>
-      <legend class="legend">{m.book_columns()}</legend>
-      <div class="tick-columns">
-        {#each book.columns as column (column.id)}
-          <TickBox
-            label={columnWords(column)}
-            checked={ids.includes(column.id)}
-            onchange={(on) => (picked = on ? [...ids, column.id] : ids.filter((id) => id !== column.id))}
-          />
-        {/each}
-      </div>
-      {#if book.columns.length > 2}
-        <button class="button" onclick={() => (picked = ids.length > 0 ? [] : book.columns.map(({ id }) => id))}>
-          {ids.length > 0 ? m.book_select_none() : m.book_select_all()}
-        </button>
-      {/if}
-    </fieldset>
     {#if !isSheet}
-      <TickBox label={m.book_with_average()} bind:checked={withAverage} />
+      <Choice
+        legend={m.book_export_what()}
+        options={[
+          [false, m.book_each_column()],
+          [true, m.book_only_average(), m.book_only_average_words()],
+        ]}
+        value={wantsAverage}
+        onchange={(on: boolean) => {
+          wantsAverage = on;
+          isSaved = false;
+        }}
+      />
+    {/if}
+    {#if !isAverage}
+      <fieldset>
+        <legend class="legend">{m.book_columns()}</legend>
+        <div class="tick-columns">
+          {#each book.columns as column (column.id)}
+            <TickBox
+              label={columnWords(column)}
+              checked={ids.includes(column.id)}
+              onchange={(on) => (picked = on ? [...ids, column.id] : ids.filter((id) => id !== column.id))}
+            />
+          {/each}
+        </div>
+        {#if book.columns.length > 2}
+          <button class="button" onclick={() => (picked = ids.length > 0 ? [] : book.columns.map(({ id }) => id))}>
+            {ids.length > 0 ? m.book_select_none() : m.book_select_all()}
+          </button>
+        {/if}
+      </fieldset>
+    {/if}
+    {#if format === 'moodle' && hasBonus}
+      <div>
+        <TickBox label={m.book_keep_bonus()} bind:checked={keepsBonus} />
+        <p class="small muted">{keepsBonus ? m.book_moodle_bonus() : m.book_moodle_capped()}</p>
+      </div>
     {/if}
     {#if single && isSheet && single.kind !== 'upload'}
       <TickBox label={m.book_detailed()} bind:checked={isDetailed} />
@@ -216,10 +256,12 @@
       {/if}
       <TickBox label={m.book_plain_names()} bind:checked={hasPlainNames} />
     </details>
-    {#if !isSheet && chosen[0] !== undefined && options.title === undefined}
-      {const title = $derived(columnTitle(view.code, chosen[0], namedMark))}
+    {#if !isSheet && (isAverage || chosen.length > 0) && options.title === undefined}
+      {const title = $derived(
+        chosen[0] ? columnTitle(view.code, chosen[0], namedMark) : gradeItemTitle(view.code, 'average', namedMark),
+      )}
       <p class="small muted breaks">
-        {m.book_column_names({ title: format === 'canvas' ? canvasTitle(title) : title })}
+        {format === 'canvas' ? m.book_canvas_names({ title: canvasTitle(title) }) : m.book_column_names({ title })}
       </p>
     {/if}
     {#each format === 'canvas' ? chosen : [] as column (column.id)}
@@ -228,7 +270,6 @@
         <p class="small breaks">{m.book_canvas_renamed({ name: columnWords(column), title: canvasTitle(title) })}</p>
       {/if}
     {/each}
-    {#if format === 'moodle' && hasBonus}<p class="small">{m.book_moodle_bonus()}</p>{/if}
     {#each Object.entries(OMISSIONS) as [why, words] (why)}
       {const names = $derived(
         preview.omissions.flatMap(({ row, why: its }) =>
@@ -252,6 +293,7 @@
     </p>
     {#if preview.mapBy !== undefined}
       <p class="small muted">{m.grades_moodle_how({ column: preview.mapBy })}</p>
+      <p class="small bold">{m.grades_moodle_mapping()}</p>
     {:else if format === 'canvas' && book.rows.every(({ canvasId }) => canvasId === undefined)}
       <p class="small muted">{m.grades_canvas_how()}</p>
     {/if}

@@ -28,6 +28,6 @@
 {#if stored.count > 0}
   <p class="line-2">
     {m.sheets_stored(stored)}
-    <CsvButton name="progress.csv" label={m.sheets_csv()} text={sheets} />
+    <CsvButton stem="progress" label={m.sheets_csv()} text={sheets} />
   </p>
 {/if}

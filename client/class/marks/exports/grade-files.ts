@@ -37,6 +37,8 @@ export interface GradeFileOptions {
   readonly columns: readonly string[];
   /** Adds the term's average as the last column for Moodle and Canvas. A spreadsheet always has it. */
   readonly withAverage?: boolean;
+  /** Keeps marks above 100 in Moodle's file. Moodle refuses such a file unless its "Unlimited grades" setting is on. */
+  readonly keepsBonus?: boolean;
   /** Only this section's students. Identifiers and names are still compared across the whole class. */
   readonly section?: string | null;
   /** Appends the kind of mark to the column names for Moodle and Canvas. */
@@ -103,10 +105,15 @@ function gradeItems(
   return withAverage ? [...items, average] : items;
 }
 
+/** Such as a teacher from a list of participants, who has opened the class but would only have zeros. */
+function isGoneWithoutWork({ dropped, damaged, marks, conflicts }: GradebookRow): boolean {
+  return dropped === true && !damaged && conflicts === undefined && marks.every((one) => one === null);
+}
+
 /** Rows keep the roster's order, so that a column can be pasted beside the instructor's own list. */
 export function gradeFile(book: Gradebook, options: GradeFileOptions): GradeFile {
   const { format, columns, details } = options;
-  const rows = inSection(book.rows, options.section ?? null);
+  const rows = inSection(book.rows, options.section ?? null).filter((row) => !isGoneWithoutWork(row));
   if (format === 'spreadsheet') {
     const items = book.columns.flatMap(({ id }, index) => (columns.includes(id) ? [{ id, index }] : []));
     const [only] = items;
@@ -115,7 +122,7 @@ export function gradeFile(book: Gradebook, options: GradeFileOptions): GradeFile
   }
   const listed = rows.filter(({ key }) => key !== undefined);
   const items = gradeItems(book, options);
-  const file = format === 'moodle' ? moodleFile(book, listed, items) : canvasFile(book, listed, items);
+  const file = format === 'moodle' ? moodleFile(book, listed, items, options) : canvasFile(book, listed, items);
   const unlisted = rows.flatMap((row) => (row.key === undefined ? [{ row, why: 'unlisted' } as const] : []));
   return { ...file, omissions: [...file.omissions, ...unlisted] };
 }
@@ -210,7 +217,12 @@ const MOODLE = [
 ] as const;
 
 /** Uses the identifier that works for the most students, because one that Moodle doesn't know aborts the import. */
-function moodleFile(book: Gradebook, rows: readonly GradebookRow[], items: readonly GradeItem[]): GradeFile {
+function moodleFile(
+  book: Gradebook,
+  rows: readonly GradebookRow[],
+  items: readonly GradeItem[],
+  { keepsBonus }: GradeFileOptions,
+): GradeFile {
   const choices = MOODLE.map(([field, mapBy]) => {
     const flawOf = flawAmong(book.rows.map((row) => row[field]));
     const judged = rows.map((row) => ({ row, why: flawOf(row[field]) }));
@@ -221,7 +233,8 @@ function moodleFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
   const rankOf = ({ kept, omissions }: (typeof choices)[number]): number =>
     kept.length || -omissions.filter(({ why }) => why === 'missing').length;
   const { field, mapBy, kept, omissions } = choices.reduce((best, one) => (rankOf(one) > rankOf(best) ? one : best));
-  const lines = kept.map((row) => [row[field] ?? '', ...gradesOf(row, items, '')]);
+  const capped = (grade: string | number) => (typeof grade === 'string' || keepsBonus ? grade : Math.min(grade, 100));
+  const lines = kept.map((row) => [row[field] ?? '', ...gradesOf(row, items, '').map(capped)]);
   const text = importText([[mapBy, ...items.map(({ title }) => title)], ...lines]);
   return { text, students: kept.length, omissions, mapBy };
 }

@@ -3,7 +3,7 @@
   import { oneAtATime } from '#shared/host/base/one-at-a-time.ts';
   import type { PlayedGame } from '#shared/wire/class-view.ts';
   import type { DebriefPosition } from '#shared/wire/debrief.ts';
-  import { FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
+  import { datedName, FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { dashboardProtocols } from '../../base/class-protocols.ts';
   import { m } from '#messages';
@@ -119,14 +119,16 @@
       <button
         class="button"
         aria-disabled={isBusy}
-        onclick={() => void save(`three-armies${sectionFileSuffix(section)}.zip`, FILE_TYPES.zip, gamesZip)}
+        onclick={() =>
+          void save(datedName(`three-armies${sectionFileSuffix(section)}`, 'zip'), FILE_TYPES.zip, gamesZip)
+        }
       >
         {m.keep_all_zip()}
       </button>
       <button
         class="button"
         aria-disabled={isBusy}
-        onclick={() => void save(`acts${sectionFileSuffix(section)}.csv`, FILE_TYPES.csv, actsCsv)}
+        onclick={() => void save(datedName(`acts${sectionFileSuffix(section)}`, 'csv'), FILE_TYPES.csv, actsCsv)}
       >
         {m.keep_all_csv()}
       </button>

@@ -551,19 +551,53 @@ test('the gradebook refetches after changes (throttled) and at a deadline, but o
 });
 
 describe('the export dialog', () => {
+  /** The file's name without its date, and its text. */
   async function download(name = 'Download CSV') {
     const before = saved.length;
     await press(name);
     await waitFor(() => expect(saved).toHaveLength(before + 1));
-    return [saved[before]?.name, await saved[before]?.blob.text()];
+    return [saved[before]?.name.replace(/-[\d-]{10}(?=\.csv$)/, ''), await saved[before]?.blob.text()];
   }
+
+  test.each([0, 23])('a file’s name ends in the local date at %i:30', async (hour) => {
+    vi.setSystemTime(new Date(2027, 2, 5, hour, 30));
+    await open();
+    await press('Export grades');
+    await download();
+    vi.useRealTimers();
+    expect(saved.at(-1).name).toBe('three-armies-K7Q4MX-term-grades-understanding-2027-03-05.csv');
+  });
+
+  test('Moodle’s file has 100 for a higher mark, unless the instructor keeps it', async () => {
+    await open({ ...TERM, rows: TERM.rows.map((one) => ({ ...one, marks: one.marks.with(0, pair(110, 110)) })) });
+    await press('Export grades');
+    await tick('Moodle');
+    expect((await download())[1]).toContain('\n0012,100,');
+    await tick('Keep marks above 100');
+    expect((await download())[1]).toContain('\n0012,110,');
+  });
+
+  test.each(['Moodle', 'Canvas'])(
+    '%s gets the term’s average instead of the columns, never beside them',
+    async (lms) => {
+      await open();
+      await press('Export grades');
+      await tick(lms);
+      await tick('Only the term’s average');
+      expect((await download())[1].match(/Three Armies[^,\r]*/g)).toEqual([
+        'Three Armies K7Q4MX average understanding',
+      ]);
+    },
+  );
 
   test('exports the current grades in the counted columns, and says who is left out', async () => {
     const { answers } = await open();
     await press('Export grades');
     await tick('Moodle');
     screen.getByText('Left out because they aren’t on the roster: Bob, Cy');
-    screen.getByText(/set both “Map from” and “Map to” to “ID number”.*“New grade item”/);
+    screen.getByText(/set both “Map from” and “Map to” to “ID number”/);
+    screen.getByText(/map each column to the item of the same name, every time/);
+    expect(screen.queryByText(/Keep a name to update/)).toBeNull();
     await tick('Meeting 2');
     answers['gradebook'] = { gradebook: { ...TERM, rows: TERM.rows.map((one) => ({ ...one, pending: [] })) } };
     expect(await download()).toEqual([
