@@ -63,9 +63,15 @@ async function finish(posted: URLSearchParams): Promise<LaunchView | Failure> {
 }
 
 /** Gives this browser the student's or the teacher's way into the class. `again`: it has been told to wait before. */
-export async function enterCourse({ proof, role }: LaunchView, code: string, again: boolean): Promise<'done' | 'waits' | Failure> {
+export async function enterCourse(
+  { proof, role }: LaunchView,
+  code: string,
+  again: boolean,
+): Promise<'done' | 'waits' | Failure> {
   const held = role === 'teacher' ? recallOwnClass(code)?.token : undefined;
-  const reply = await withRetry(() => sharedRequester(code)('enterCourse', { code, proof, again, ...(held && { token: held }) }));
+  const reply = await withRetry(() =>
+    sharedRequester(code)('enterCourse', { code, proof, again, ...(held && { token: held }) }),
+  );
   if (!reply.ok) return reply;
   if (reply.token === null) return 'waits';
   if (role === 'student') return (await enterWithLink(code, reply.token)) ?? 'done';

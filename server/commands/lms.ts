@@ -1,7 +1,14 @@
 import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 import type { Config } from '../config.ts';
 import { TOOL_PATH } from '../lms/names.ts';
-import { isPlatform, registrationsIn, removeRegistration, storeRegistration, type PlatformStore, type Registration } from '../lms/platforms.ts';
+import {
+  isPlatform,
+  registrationsIn,
+  removeRegistration,
+  storeRegistration,
+  type PlatformStore,
+  type Registration,
+} from '../lms/platforms.ts';
 import { namesBesideServer } from '../store/names-beside-server.ts';
 import { databaseFileIn } from '../store/open-data-folder.ts';
 import { hashToken, newToken, randomIds } from '../system/random-ids.ts';
@@ -90,7 +97,8 @@ Tool URL, and press Add LTI Advantage. They then activate the tool, and in its s
 const add: Action = async (store, operands, values, config) => {
   const required = (name: keyof Values): string => {
     const value = values[name]?.trim() ?? '';
-    if (value === '') throw new UsageError(`--${name} is missing. The LMS shows it once the tool has been added there.`);
+    if (value === '')
+      throw new UsageError(`--${name} is missing. The LMS shows it once the tool has been added there.`);
     return value;
   };
   const issuer = required('issuer');
@@ -98,7 +106,9 @@ const add: Action = async (store, operands, values, config) => {
   const urls = { authUrl: required('auth-url'), tokenUrl: required('token-url'), keysUrl: required('keys-url') };
   const origins = originsOf([...Object.values(urls), ...operands]);
   const deployments = values.deployment?.split(',').flatMap((one) => one.trim() || []) ?? [];
-  const known = (await registrationsIn(store)).find((one) => isPlatform(one) && one.issuer === issuer && one.clientId === clientId);
+  const known = (await registrationsIn(store)).find(
+    (one) => isPlatform(one) && one.issuer === issuer && one.clientId === clientId,
+  );
   const terms = { id: known?.id ?? randomIds.code(), origins, site: publicSite(values.url, config) };
   const platform = { ...terms, issuer, clientId, deployments, ...urls, audience: values.audience ?? urls.tokenUrl };
   await storeRegistration(store, platform);
@@ -107,7 +117,8 @@ const add: Action = async (store, operands, values, config) => {
 
 const list: Action = async (store, _, { url }, config) => {
   const all = await registrationsIn(store);
-  const site = url === undefined && config.publicUrl === null ? (all[0]?.site ?? 'https://YOUR-SITE') : siteAt(url, config);
+  const site =
+    url === undefined && config.publicUrl === null ? (all[0]?.site ?? 'https://YOUR-SITE') : siteAt(url, config);
   return `${all.map(describe).join('\n\n') || 'No LMS is registered.'}\n\n${addressesAt(site)}`;
 };
 
@@ -128,7 +139,9 @@ function checkedUrl(address: string): URL {
   throw new UsageError(`"${address}" must begin with https://. Only an address on this machine may use http://.`);
 }
 
-const originsOf = (addresses: readonly string[]): readonly string[] => [...new Set(addresses.map((one) => checkedUrl(one).origin))];
+const originsOf = (addresses: readonly string[]): readonly string[] => [
+  ...new Set(addresses.map((one) => checkedUrl(one).origin)),
+];
 
 function publicSite(url: string | undefined, config: Config): string {
   if (url === undefined && config.publicUrl === null)

@@ -30,19 +30,25 @@ export const CLOSE_SCRIPT = `(opener ?? parent).postMessage({ subject: 'org.imsg
 
 export const FRAME_PAGES = {
   open: (address: string): string =>
-    page(`<p><a class="button" href="${escaped(address)}" target="_blank">${say('Open in a new tab', '在新标签页中打开')}</a></p>`),
+    page(
+      `<p><a class="button" href="${escaped(address)}" target="_blank">${say('Open in a new tab', '在新标签页中打开')}</a></p>`,
+    ),
 
   invited: (): string =>
-    page(`<p>${say(
-      'Paste this address where your LMS adds an LTI 1.3 tool by dynamic registration. In Moodle, that is Manage tools.',
-      '请在学习管理系统中用动态注册添加 LTI 1.3 工具，并填入本页的地址。在 Moodle 里，入口是“管理工具”。',
-    )}</p>`),
+    page(
+      `<p>${say(
+        'Paste this address where your LMS adds an LTI 1.3 tool by dynamic registration. In Moodle, that is Manage tools.',
+        '请在学习管理系统中用动态注册添加 LTI 1.3 工具，并填入本页的地址。在 Moodle 里，入口是“管理工具”。',
+      )}</p>`,
+    ),
 
   uninvited: (): string =>
-    page(`<p>${say(
-      'This registration address is incomplete, has expired or has been used. Ask the server’s operator for a new one.',
-      '这个注册地址不完整、已过期或已经用过了。请向服务器管理员要一个新的。',
-    )}</p>`),
+    page(
+      `<p>${say(
+        'This registration address is incomplete, has expired or has been used. Ask the server’s operator for a new one.',
+        '这个注册地址不完整、已过期或已经用过了。请向服务器管理员要一个新的。',
+      )}</p>`,
+    ),
 
   registered: (): string =>
     page(`<p>${say('It is registered. Now activate it in your LMS.', '注册成功。请回到学习管理系统启用它。')}</p>

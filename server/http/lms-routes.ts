@@ -24,7 +24,9 @@ const LAUNCH_FIELDS = ['state', 'id_token', 'error', 'error_description'];
 /** These fields of a request's form or query, as a query. */
 function fieldsOf({ body, query }: Request, names: readonly string[]): URLSearchParams {
   const given = (body ?? query) as Readonly<Record<string, unknown>>;
-  return new URLSearchParams(names.flatMap((name) => (typeof given[name] === 'string' ? [[name, given[name]] as [string, string]] : [])));
+  return new URLSearchParams(
+    names.flatMap((name) => (typeof given[name] === 'string' ? [[name, given[name]] as [string, string]] : [])),
+  );
 }
 
 export function lmsRoutes({ lms, base, policy, html }: LmsRoutesOptions): Router {
@@ -33,8 +35,12 @@ export function lmsRoutes({ lms, base, policy, html }: LmsRoutesOptions): Router
   const ifRegistered: RequestHandler = async (_request, _response, next) => {
     next((await platformsIn(lms.store)).length > 0 ? undefined : 'router');
   };
-  const framable = helmet.contentSecurityPolicy({ useDefaults: false, directives: { ...policy, frameAncestors: null } });
-  const show = (response: Response, page: string): void => void response.set('Cache-Control', 'no-store').type('html').send(page);
+  const framable = helmet.contentSecurityPolicy({
+    useDefaults: false,
+    directives: { ...policy, frameAncestors: null },
+  });
+  const show = (response: Response, page: string): void =>
+    void response.set('Cache-Control', 'no-store').type('html').send(page);
   const showInFrame = (response: Response, page: string): void => {
     response.removeHeader('X-Frame-Options');
     show(response, htmlWithBasePath(base, page));

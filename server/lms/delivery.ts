@@ -2,7 +2,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ColumnId } from '#shared/class/base/columns.ts';
 import { subOf } from '#shared/class/lms/course.ts';
-import { withOutcome, type CourseScores, type Score, type ScoreRefusal, type Sending, type StudentScores } from '#shared/class/lms/scores.ts';
+import {
+  withOutcome,
+  type CourseScores,
+  type Score,
+  type ScoreRefusal,
+  type Sending,
+  type StudentScores,
+} from '#shared/class/lms/scores.ts';
 import { hasScores, updateScores } from '#shared/host/class/lms/stored-scores.ts';
 import type { LmsDeps } from './deps.ts';
 import { LmsError } from './requests.ts';
@@ -45,7 +52,8 @@ export class Delivery {
     const columns = await this.#withRetries(() => this.#columnsFor(sending));
     const queue = [...scores].filter(([, { due }]) => Object.keys(due).length > 0);
     const work = async (): Promise<void> => {
-      for (let next = queue.shift(); next && !this.#hasFailed; next = queue.shift()) await this.#deliver(...next, columns);
+      for (let next = queue.shift(); next && !this.#hasFailed; next = queue.shift())
+        await this.#deliver(...next, columns);
     };
     const outcomes = await Promise.allSettled(Array.from({ length: STUDENTS_AT_ONCE }, work));
     for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;

@@ -101,7 +101,10 @@ export class Launches {
     const [flow = '', content = ''] = proof.split('.');
     const [spent] = await store.read(spentStream(nonceOf(flow)));
     if (spent?.lines[0] !== JSON.stringify(hashToken(proof))) return refused('stale-launch');
-    const { launch, until } = JSON.parse(Buffer.from(content, 'base64url').toString()) as { launch: Launch; until: number };
+    const { launch, until } = JSON.parse(Buffer.from(content, 'base64url').toString()) as {
+      launch: Launch;
+      until: number;
+    };
     if (wallTime() >= until) return refused('stale-launch');
     return (await platformsIn(store)).some(({ id }) => id === launch.course.platform) ? launch : refused('unknown-lms');
   }
@@ -129,7 +132,9 @@ export class Launches {
   #keysOf(platform: Platform): JWTVerifyGetKey {
     const request = requesterFor(platform, this.#deps.limits.lmsMs);
     return this.#keySets.getOrInsertComputed(JSON.stringify(platform), () =>
-      createRemoteJWKSet(new URL(platform.keysUrl), { [customFetch]: async (url) => new Response((await request(url)).text) }),
+      createRemoteJWKSet(new URL(platform.keysUrl), {
+        [customFetch]: async (url) => new Response((await request(url)).text),
+      }),
     );
   }
 
@@ -152,11 +157,22 @@ function faultIn(claims: Claims, { clientId, deployments }: Platform, nonce: str
 function launchOf(claims: Claims, { id: platform, issuer }: Platform): Launch | Refused {
   const role = roleAmong(claims[CLAIM.roles]);
   if (role === null) return refused('no-course-role');
-  const { name, lmsId, id, email } = entryOf(platform, claims.sub, claims, claims[CLAIM.person]?.person_sourcedid ?? '');
+  const { name, lmsId, id, email } = entryOf(
+    platform,
+    claims.sub,
+    claims,
+    claims[CLAIM.person]?.person_sourcedid ?? '',
+  );
   const context = claims[CLAIM.context];
   return {
     role,
-    account: { person: personOf(lmsId), name, label: email ?? id ?? name, identifiers: [], listing: { lmsId, id, email } },
+    account: {
+      person: personOf(lmsId),
+      name,
+      label: email ?? id ?? name,
+      identifiers: [],
+      listing: { lmsId, id, email },
+    },
     course: {
       key: hashToken(JSON.stringify([platform, claims[CLAIM.deployment], context.id])),
       platform,

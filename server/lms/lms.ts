@@ -8,4 +8,8 @@ export interface Lms extends LmsDeps {
   readonly sender: GradeSender;
 }
 
-export const startLms = (deps: LmsDeps): Lms => ({ ...deps, launches: new Launches(deps), sender: new GradeSender(deps) });
+export const startLms = (deps: LmsDeps): Lms => ({
+  ...deps,
+  launches: new Launches(deps),
+  sender: new GradeSender(deps),
+});

@@ -8,13 +8,23 @@ import { hashToken } from '../system/random-ids.ts';
 
 /** A platform may withhold any of these, or send it empty. */
 export const optionalText = v.fallback(v.string(), '');
-export const PERSON_FIELDS = { name: optionalText, given_name: optionalText, family_name: optionalText, email: optionalText };
+export const PERSON_FIELDS = {
+  name: optionalText,
+  given_name: optionalText,
+  family_name: optionalText,
+  email: optionalText,
+};
 export const subSchema = v.pipe(v.string(), v.nonEmpty(), v.maxLength(255));
 
 type Person = Readonly<Record<keyof typeof PERSON_FIELDS, string>>;
 
 /** Moodle's `name` puts a Chinese given name first, so the parts are preferred. */
-export function entryOf(platform: string, sub: string, person: Person, number: string): RosterEntry & { lmsId: string } {
+export function entryOf(
+  platform: string,
+  sub: string,
+  person: Person,
+  number: string,
+): RosterEntry & { lmsId: string } {
   const [given = null, family = null] = [person.given_name, person.family_name].map(tidyName);
   const email = tidyText(person.email, LONGEST_EMAIL);
   const id = tidyText(number, LONGEST_ID);

@@ -46,7 +46,11 @@ export const platformsIn = async (store: PlatformStore): Promise<readonly Platfo
   (await registrationsIn(store)).filter(isPlatform);
 
 /** Hosted schools may share an issuer, so without a client's id it must have only one registration. */
-export async function findPlatform(store: PlatformStore, issuer: unknown, clientIds?: readonly unknown[]): Promise<Platform | null> {
+export async function findPlatform(
+  store: PlatformStore,
+  issuer: unknown,
+  clientIds?: readonly unknown[],
+): Promise<Platform | null> {
   const fits = (one: Platform): boolean => one.issuer === issuer && clientIds?.includes(one.clientId) !== false;
   const [platform = null, ...others] = (await platformsIn(store)).filter(fits);
   return others.length === 0 ? platform : null;

@@ -4,7 +4,15 @@ import { spentStream } from '#shared/host/base/stream-names.ts';
 import { hashToken } from '../system/random-ids.ts';
 import type { LmsDeps } from './deps.ts';
 import { CLAIM, SCOPE, TOOL_PATH } from './names.ts';
-import { findPlatform, isAllowed, isPlatform, registrationsIn, storeRegistration, type Invitation, type Platform } from './platforms.ts';
+import {
+  findPlatform,
+  isAllowed,
+  isPlatform,
+  registrationsIn,
+  storeRegistration,
+  type Invitation,
+  type Platform,
+} from './platforms.ts';
 import { LmsError, parseAnswer, requesterFor } from './requests.ts';
 
 const CONFIGURATION = v.object({
@@ -50,7 +58,12 @@ export async function findInvitation({ store, wallTime }: LmsDeps, secret: strin
 }
 
 /** Throws an `LmsError`, after which the invitation can be used again. `token` is the platform's, for this one request. */
-export async function register(deps: LmsDeps, invitation: Invitation, configurationUrl: string, token: string): Promise<void> {
+export async function register(
+  deps: LmsDeps,
+  invitation: Invitation,
+  configurationUrl: string,
+  token: string,
+): Promise<void> {
   const { store, log } = deps;
   const stream = spentStream(invitation.secret);
   const [claim] = await store.commit([{ stream, after: 0, lines: ['null'], commands: [] }]);
@@ -67,7 +80,12 @@ export async function register(deps: LmsDeps, invitation: Invitation, configurat
   }
 }
 
-async function platformAt({ limits }: LmsDeps, { id, origins, site }: Invitation, url: string, token: string): Promise<Platform> {
+async function platformAt(
+  { limits }: LmsDeps,
+  { id, origins, site }: Invitation,
+  url: string,
+  token: string,
+): Promise<Platform> {
   const request = requesterFor({ origins }, limits.lmsMs);
   const headers = { Accept: 'application/json', ...(token !== '' && { Authorization: `Bearer ${token}` }) };
   const settings = parseAnswer(CONFIGURATION, await request(url, { headers }), 'an OpenID configuration');

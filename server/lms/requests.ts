@@ -36,7 +36,10 @@ const PASSING = new Set([408, 429, 502, 503, 504]);
 export function requesterFor(terms: Pick<Terms, 'origins'>, timeoutMs: number, stop?: AbortSignal): LmsRequester {
   return async (url, init = {}) => {
     if (!isAllowed(terms, url))
-      throw new LmsError('lms-refused', `${URL.parse(url)?.origin ?? 'its address'} is not among its registered origins`);
+      throw new LmsError(
+        'lms-refused',
+        `${URL.parse(url)?.origin ?? 'its address'} is not among its registered origins`,
+      );
     const headers = new Headers(init.headers);
     // Canvas refuses a request without one.
     headers.set('User-Agent', 'three-armies');

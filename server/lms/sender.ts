@@ -12,7 +12,9 @@ import { LmsError } from './requests.ts';
 import { CourseServices } from './services.ts';
 
 /** Plans a sending from the scores as they are once no other server can change them. */
-type Planner = (scores: CourseScores) => Promise<{ readonly sending: Sending; readonly scores: CourseScores } | Refused>;
+type Planner = (
+  scores: CourseScores,
+) => Promise<{ readonly sending: Sending; readonly scores: CourseScores } | Refused>;
 
 /** The codes of the classes that may have a sending under way. */
 const INDEX = serverStream('sendings');
@@ -91,7 +93,12 @@ export class GradeSender {
   }
 
   /** Null if it was stopped, and is to be taken up again. */
-  async #deliver(code: string, sending: Sending, scores: CourseScores, stop: AbortSignal): Promise<Pick<Sending, 'end' | 'reason'> | null> {
+  async #deliver(
+    code: string,
+    sending: Sending,
+    scores: CourseScores,
+    stop: AbortSignal,
+  ): Promise<Pick<Sending, 'end' | 'reason'> | null> {
     const { store, wallTime, log } = this.#deps;
     const course = await readCourse(store, code);
     const services = course && (await CourseServices.of(this.#deps, code, course, stop));

@@ -39,7 +39,9 @@ const MEMBERS = v.object({
   ),
 });
 const COLUMN = v.object({ id: v.pipe(v.string(), v.url()), label: optionalText, resourceId: optionalText });
-const RESULTS = v.array(v.object({ userId, resultScore: v.nullish(v.number(), null), resultMaximum: v.nullish(v.number(), 1) }));
+const RESULTS = v.array(
+  v.object({ userId, resultScore: v.nullish(v.number(), null), resultMaximum: v.nullish(v.number(), 1) }),
+);
 const TOKEN = v.object({ access_token: v.pipe(v.string(), v.regex(/^[!-~]+$/)) });
 
 export const FULL_MARKS = 100;
@@ -92,7 +94,9 @@ export class CourseServices {
     const pages = await this.#pages(this.#course.columnsUrl ?? '', SCOPE.columns, TYPE.columns);
     const all = pages.flatMap((page) => parseAnswer(v.array(COLUMN), page, 'a list of columns'));
     const own = all.filter(({ resourceId }) => resourceId.startsWith(this.#prefix)).toReversed();
-    return new Map(own.map(({ id, label, resourceId }) => [resourceId.slice(this.#prefix.length), { url: id, title: label }]));
+    return new Map(
+      own.map(({ id, label, resourceId }) => [resourceId.slice(this.#prefix.length), { url: id, title: label }]),
+    );
   }
 
   /** Asking twice makes two columns, so never retry this without listing them again. */
@@ -106,7 +110,12 @@ export class CourseServices {
     const progress =
       score === null
         ? { activityProgress: 'Initialized', gradingProgress: 'NotReady' }
-        : { activityProgress: 'Completed', gradingProgress: 'FullyGraded', scoreGiven: score, scoreMaximum: FULL_MARKS };
+        : {
+            activityProgress: 'Completed',
+            gradingProgress: 'FullyGraded',
+            scoreGiven: score,
+            scoreMaximum: FULL_MARKS,
+          };
     const timestamp = new Date(this.#deps.wallTime()).toISOString();
     await this.#call(below(url, 'scores').href, SCOPE.scores, TYPE.score, { userId: sub, timestamp, ...progress });
   }
@@ -135,7 +144,10 @@ export class CourseServices {
     const attempt = async (): Promise<LmsAnswer> => {
       const token = this.#tokens.getOrInsertComputed(scope, () => this.#newToken(scope));
       try {
-        const headers = { Authorization: `Bearer ${await token}`, ...(body ? { 'Content-Type': type } : { Accept: type }) };
+        const headers = {
+          Authorization: `Bearer ${await token}`,
+          ...(body ? { 'Content-Type': type } : { Accept: type }),
+        };
         return await this.#request(url, { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) });
       } catch (error) {
         const isSuspect = !(error instanceof LmsError) || error.status === null || error.status === 401;
@@ -158,7 +170,9 @@ export class CourseServices {
     const body = new URLSearchParams({
       grant_type: 'client_credentials',
       client_assertion_type: 'urn:ietf:params:oauth:client-assertion-type:jwt-bearer',
-      client_assertion: await new SignJWT(claims).setProtectedHeader({ alg: 'RS256', typ: 'JWT', kid: publicJwk.kid }).sign(privateKey),
+      client_assertion: await new SignJWT(claims)
+        .setProtectedHeader({ alg: 'RS256', typ: 'JWT', kid: publicJwk.kid })
+        .sign(privateKey),
       scope,
     });
     // Its status says nothing about the score or the list that the token is for.

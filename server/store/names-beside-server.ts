@@ -26,7 +26,16 @@ function nameStoreOf(db: Database.Database): NameStore {
   const replace = db.prepare<[string, string, string, number]>('INSERT OR REPLACE INTO names VALUES (?, ?, ?, ?)');
   const forget = db.prepare<[string, string]>('DELETE FROM names WHERE stream = ? AND member = ?');
   return {
-    names: (stream) => Promise.try(() => new Map(rows.all(stream).filter(isIntactName).map(({ member, name }) => [member, name]))),
+    names: (stream) =>
+      Promise.try(
+        () =>
+          new Map(
+            rows
+              .all(stream)
+              .filter(isIntactName)
+              .map(({ member, name }) => [member, name]),
+          ),
+      ),
     setName: (stream, member, name) =>
       Promise.try(() => void replace.run(stream, member, name, nameChecksum({ stream, member, name }))),
     forgetName: (stream, member) => Promise.try(() => void forget.run(stream, member)),

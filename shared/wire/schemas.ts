@@ -366,11 +366,21 @@ export function requestSchemas(protocols: BaseProtocols) {
     /** Carries out the command, if there is one, and returns the accounts that wait to be matched. */
     waitingAccounts: v.strictObject({ command: v.exactOptional(waitingCommand) }),
     /** Begins a launch from an LMS, with the parameters of its login request. */
-    beginLaunch: v.strictObject({ issuer: hint, loginHint: hint, clientId: v.exactOptional(hint), messageHint: v.exactOptional(hint) }),
+    beginLaunch: v.strictObject({
+      issuer: hint,
+      loginHint: hint,
+      clientId: v.exactOptional(hint),
+      messageHint: v.exactOptional(hint),
+    }),
     /** `state` and `idToken` are what the LMS has posted. */
     finishLaunch: v.strictObject({ flow: token, state: hint, idToken: sealed }),
     /** `again`: the sender is already waiting. `token`: the one that a teacher's browser has for this class. */
-    enterCourse: v.strictObject({ code, proof: sealed, again: v.exactOptional(v.boolean()), token: v.exactOptional(token) }),
+    enterCourse: v.strictObject({
+      code,
+      proof: sealed,
+      again: v.exactOptional(v.boolean()),
+      token: v.exactOptional(token),
+    }),
     /** Carries out the command, if there is one, and returns the teachers who wait. */
     course: v.strictObject({ command: v.exactOptional(courseCommand) }),
     courseRoster: v.strictObject({}),

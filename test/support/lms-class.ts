@@ -44,12 +44,15 @@ export async function registeredClass(store?: Store) {
 
   /** Goes as far as the LMS's post, and returns the request that finishes the launch. */
   async function posted(sub: string, changes = {}, key?) {
-    const { url, flow } = accepted(await ask('beginLaunch', { issuer: lms.origin, clientId: lms.clientId, loginHint: sub }));
+    const { url, flow } = accepted(
+      await ask('beginLaunch', { issuer: lms.origin, clientId: lms.clientId, loginHint: sub }),
+    );
     const { state, nonce } = Object.fromEntries(new URL(url).searchParams);
     return { flow, state, idToken: await lms.idToken(sub, nonce, changes, key) };
   }
   const launch = async (sub: string, changes = {}) => accepted(await ask('finishLaunch', await posted(sub, changes)));
-  const enter = async (sub: string, more = {}) => ask('enterCourse', { code, proof: (await launch(sub)).proof, ...more });
+  const enter = async (sub: string, more = {}) =>
+    ask('enterCourse', { code, proof: (await launch(sub)).proof, ...more });
   const connect = async (changes = {}, sub = TOVE) =>
     teach('course', { command: { type: 'connect', proof: (await launch(sub, changes)).proof } });
   const importRoster = async () => term.upload(accepted(await teach('courseRoster')).students, 'add');
@@ -63,7 +66,8 @@ export async function connectedClass(store?: Store) {
   await all.importRoster();
   const preview = async (again = false) => accepted(await teach('previewGrades', { again })).preview;
   const progress = async () => accepted(await teach('sentGrades')).sending;
-  const press = async (again = false) => accepted(await teach('sendGrades', { again, seen: (await preview(again)).digest }));
+  const press = async (again = false) =>
+    accepted(await teach('sendGrades', { again, seen: (await preview(again)).digest }));
   async function ended() {
     await eventually(async () => (await progress()).end !== undefined, 'the sending to end');
     await eventually(async () => (await term.store.lengths([`sending/${term.code}`])).size === 0, 'its lease to end');

@@ -22,7 +22,9 @@ export const person = (given: string, family: string, more = {}) => ({
 const escaped = (text) => String(text).replaceAll('&', '&amp;').replaceAll('"', '&quot;');
 
 function postingPage(action: string, fields: object): string {
-  const inputs = Object.entries(fields).map(([name, value]) => `<input hidden name="${name}" value="${escaped(value)}">`);
+  const inputs = Object.entries(fields).map(
+    ([name, value]) => `<input hidden name="${name}" value="${escaped(value)}">`,
+  );
   return `<form method="post" action="${action}">${inputs.join('')}</form><script>document.forms[0].submit()</script>`;
 }
 
@@ -81,7 +83,8 @@ export class StandInLms {
 
   /** Each column's grades by given name, under its label. */
   gradebook(): object {
-    const named = (grades) => Object.entries(grades).flatMap(([sub, { grade }]) => (grade === null ? [] : [[this.people[sub].given, grade]]));
+    const named = (grades) =>
+      Object.entries(grades).flatMap(([sub, { grade }]) => (grade === null ? [] : [[this.people[sub].given, grade]]));
     return Object.fromEntries(this.columns.map(({ label, grades }) => [label, Object.fromEntries(named(grades))]));
   }
 
@@ -128,13 +131,17 @@ export class StandInLms {
       this.tool = request.body;
       return response.json({ client_id: this.clientId, [CLAIM.tool]: { deployment_id: '1' } });
     });
-    app.get('/certs', async (_, response) => response.json({ keys: [{ ...(await exportJWK(KEYS.publicKey)), kid: 'lms' }] }));
+    app.get('/certs', async (_, response) =>
+      response.json({ keys: [{ ...(await exportJWK(KEYS.publicKey)), kid: 'lms' }] }),
+    );
   }
 
   /** `/course?as=SUB` is the course's page, with the tool in a frame. Each visit allows one launch. */
   #addLaunches(app): void {
     app.get('/course', ({ query }, response) =>
-      response.send(`<title>Course</title><link rel="icon" href="data:,"><iframe title="Tool" width="100%" height="500" src="/launch?as=${query.as}"></iframe>`),
+      response.send(
+        `<title>Course</title><link rel="icon" href="data:,"><iframe title="Tool" width="100%" height="500" src="/launch?as=${query.as}"></iframe>`,
+      ),
     );
     app.get('/launch', ({ query }, response) => {
       const hint = JSON.stringify({ launchid: randomUUID() });
@@ -169,7 +176,11 @@ export class StandInLms {
       if (next < all.length) response.links({ first: this.origin + path, next: `${this.origin}${path}?from=${next}` });
       return all.slice(from, next);
     };
-    const described = ({ id, label, resourceId }) => ({ id: `${this.origin}/lineitems/${id}/lineitem?type_id=1`, label, resourceId });
+    const described = ({ id, label, resourceId }) => ({
+      id: `${this.origin}/lineitems/${id}/lineitem?type_id=1`,
+      label,
+      resourceId,
+    });
 
     app.get('/members', needs(SCOPE.members), (request, response) => {
       const members = Object.entries(this.people)
@@ -186,7 +197,9 @@ export class StandInLms {
         }));
       response.json({ members: pageOf(request, response, members) });
     });
-    app.get('/lineitems', needs(SCOPE.columns), (request, response) => response.json(pageOf(request, response, this.columns.map(described))));
+    app.get('/lineitems', needs(SCOPE.columns), (request, response) =>
+      response.json(pageOf(request, response, this.columns.map(described))),
+    );
     app.post('/lineitems', needs(SCOPE.columns), ({ body }, response) => {
       this.#made += 1;
       this.columns.push({ ...body, id: String(this.#made), grades: {}, locked: [] });
@@ -198,7 +211,9 @@ export class StandInLms {
     });
     app.get('/lineitems/:id/lineitem/results', needs(SCOPE.results), ({ params, query }, response) => {
       const { grade = null } = this.columns.find(({ id }) => id === params.id).grades[query.user_id] ?? {};
-      response.json([{ userId: Number(query.user_id), resultMaximum: 100, ...(grade !== null && { resultScore: grade }) }]);
+      response.json([
+        { userId: Number(query.user_id), resultMaximum: 100, ...(grade !== null && { resultScore: grade }) },
+      ]);
     });
   }
 

@@ -39,7 +39,8 @@
     const code = chosen ?? (await startClass());
     refusal = typeof code === 'string' ? await connectCourse(code, launch.proof) : code;
     isBusy = false;
-    if (typeof code === 'string' && refusal === null) await goToDashboard(code, { search: ROSTER_QUERY, replace: true });
+    if (typeof code === 'string' && refusal === null)
+      await goToDashboard(code, { search: ROSTER_QUERY, replace: true });
   }
 
   function submit(event: SubmitEvent): void {

@@ -10,7 +10,10 @@
 <p class="readable muted">{m.lms_connected_words()}</p>
 {#if model.may('owner')}
   <div>
-    <SureButton sure={m.lms_disconnect_sure()} onsure={() => void model.ask('course', { command: { type: 'disconnect' } })}>
+    <SureButton
+      sure={m.lms_disconnect_sure()}
+      onsure={() => void model.ask('course', { command: { type: 'disconnect' } })}
+    >
       {m.lms_disconnect()}
     </SureButton>
   </div>

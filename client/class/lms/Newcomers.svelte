@@ -22,7 +22,11 @@
     isBusy = true;
     const upload = { students: [...students], only: view.rosterOnly, mode: 'add' as const };
     const tried = await withRetry(() => model.request('roster', { ...upload, preview: true }));
-    if (tried.ok && (tried.digest === undefined || tried.effect?.students.some(({ kind }) => kind !== 'added' && kind !== 'kept'))) return onroster();
+    if (
+      tried.ok &&
+      (tried.digest === undefined || tried.effect?.students.some(({ kind }) => kind !== 'added' && kind !== 'kept'))
+    )
+      return onroster();
     const reply = tried.ok ? await model.request('roster', { ...upload, seen: tried.digest ?? '' }) : tried;
     isBusy = false;
     refusal = reply.ok ? null : reply;

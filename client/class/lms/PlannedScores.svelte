@@ -17,11 +17,18 @@
   <p class="bold">{m.lms_nothing()}</p>
 {:else}
   <table class="plain-table small breaks">
-    <thead><tr><th scope="col">{m.lms_column()}</th><th scope="col">{m.lms_scores()}</th></tr></thead>
+    <thead>
+      <tr>
+        <th scope="col">{m.lms_column()}</th>
+        <th scope="col">{m.lms_scores()}</th>
+      </tr>
+    </thead>
     <tbody>
       {#each columns as { title, isNew, scores }, i (i)}
         <tr>
-          <th scope="row"><bdi>{title}</bdi> {#if isNew}<span class="chip">{m.lms_new()}</span>{/if}</th>
+          <th scope="row">
+            <bdi>{title}</bdi> {#if isNew}<span class="chip">{m.lms_new()}</span>{/if}
+          </th>
           <td>{scores}</td>
         </tr>
       {/each}
@@ -46,10 +53,16 @@
   </details>
 {/if}
 {#if over100.length > 0 && !hidden.outcomes}
-  <div class="ruled"><p>{m.lms_over_100()}</p><StudentNames students={over100} /></div>
+  <div class="ruled">
+    <p>{m.lms_over_100()}</p>
+    <StudentNames students={over100} />
+  </div>
 {/if}
 {#if notInCourse.length > 0}
-  <div class="ruled"><p>{m.lms_not_in_course()}</p><StudentNames students={notInCourse} /></div>
+  <div class="ruled">
+    <p>{m.lms_not_in_course()}</p>
+    <StudentNames students={notInCourse} />
+  </div>
 {/if}
 {#if sealed.length > 0}<p class="ruled breaks">{m.lms_sealed({ columns: listed(sealed) })}</p>{/if}
 

@@ -67,9 +67,7 @@
 </script>
 
 <Dialog title={m.lms_send()} {onclose}>
-  <p class="muted breaks">
-    <bdi>{view.course?.title}</bdi> · {markKindWords(view.marking.gradeBy)}
-  </p>
+  <p class="muted breaks"><bdi>{view.course?.title}</bdi> · {markKindWords(view.marking.gradeBy)}</p>
   {#if isFollowing && sending !== null}
     <SendingReport {sending} />
     <Fault of={latest.refusal} />
@@ -99,7 +97,9 @@
     {#if count > 0}
       <p class="small">{m.lms_replaces_edits()}</p>
       <p>
-        <button class="button primary" aria-disabled={isBusy} onclick={() => void send()}>{m.lms_send_count({ count })}</button>
+        <button class="button primary" aria-disabled={isBusy} onclick={() => void send()}>
+          {m.lms_send_count({ count })}
+        </button>
       </p>
     {/if}
   {/if}

@@ -31,10 +31,15 @@
   <p class="small muted">{m.lms_sending_words()}</p>
 {:else}
   <p class="bold row-2" role="status">
-    <Icon name={sent === total ? 'check' : 'warn'} />{sent === total ? m.lms_sent({ count: total }) : m.lms_sent_some({ sent, total })}
+    <Icon name={sent === total ? 'check' : 'warn'} />{sent === total
+      ? m.lms_sent({ count: total })
+      : m.lms_sent_some({ sent, total })}
   </p>
   {#if end !== 'done'}
-    <div class="ruled"><p class="fault-text breaks">{ENDS[end]({ reason })}</p><StudentNames students={unsent} /></div>
+    <div class="ruled">
+      <p class="fault-text breaks">{ENDS[end]({ reason })}</p>
+      <StudentNames students={unsent} />
+    </div>
   {/if}
   {#each refusals as { why, reason: said, students, columns }, i (i)}
     <div class="ruled">

@@ -42,7 +42,9 @@
       <li class="stack-2 ruled">
         <div class="breaks">
           <h3 class="heading-3"><bdi>{name}</bdi></h3>
-          {#if label !== name}<p><bdi>{label}</bdi></p>{/if}
+          {#if label !== name}
+            <p><bdi>{label}</bdi></p>
+          {/if}
         </div>
         <PickForm
           label={m.team_role()}
@@ -50,7 +52,9 @@
           {groups}
           onpick={(as: string) => void run({ type: 'approve', person, as })}
         />
-        <p><button class="button" onclick={() => void run({ type: 'decline', person })}>{m.waiting_decline()}</button></p>
+        <p>
+          <button class="button" onclick={() => void run({ type: 'decline', person })}>{m.waiting_decline()}</button>
+        </p>
       </li>
     {/each}
   </ul>

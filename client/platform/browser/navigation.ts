@@ -124,7 +124,10 @@ export function goToRoom(code: string): Promise<unknown> {
   return router.navigate('/room/:code', { params: { code } });
 }
 
-export function goToDashboard(code: string, options: { readonly search?: Readonly<Record<string, string>>; readonly replace?: boolean } = {}): Promise<unknown> {
+export function goToDashboard(
+  code: string,
+  options: { readonly search?: Readonly<Record<string, string>>; readonly replace?: boolean } = {},
+): Promise<unknown> {
   return router.navigate('/desk/:code', { params: { code }, ...options });
 }
 

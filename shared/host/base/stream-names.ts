@@ -25,7 +25,8 @@ export const snapshotStream = (code: string): string => `snapshot/${code}`;
 export const shelfStream = (code: string, scope: string): string => `shelf/${code}/${scope}`;
 export const digestsStream = (code: string, sitting: number): string => `digests/${code}/${sitting}`;
 /** What a server remembers about itself, by topic. These store only names, and no lines. */
-export const serverStream = (topic: 'outages' | 'retention' | 'scrub' | 'platforms' | 'sendings'): string => `server/${topic}`;
+export const serverStream = (topic: 'outages' | 'retention' | 'scrub' | 'platforms' | 'sendings'): string =>
+  `server/${topic}`;
 export const isClassLog = (stream: string): boolean => stream.startsWith(classStream(''));
 export const CACHE_KINDS = ['snapshot', 'shelf', 'digests'];
 export const isCache = (stream: string): boolean => CACHE_KINDS.some((kind) => stream.startsWith(`${kind}/`));

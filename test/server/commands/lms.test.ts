@@ -12,11 +12,15 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 /** It doesn't block, because the stand-in LMS runs in this process. */
 const run = (env, ...args) =>
   new Promise<string>((resolve) => {
-    execFile(process.execPath, [...CLI, ...args], { env: { ...process.env, ...env } }, (_, out, err) => resolve(out + err));
+    execFile(process.execPath, [...CLI, ...args], { env: { ...process.env, ...env } }, (_, out, err) =>
+      resolve(out + err),
+    );
   });
 
 async function serve(settings) {
-  const server = spawn(process.execPath, CLI, { env: { ...process.env, ...PATIENT_SERVER, ...settings, HOST: '127.0.0.1', PORT: '0' } });
+  const server = spawn(process.execPath, CLI, {
+    env: { ...process.env, ...PATIENT_SERVER, ...settings, HOST: '127.0.0.1', PORT: '0' },
+  });
   onTestFinished(async () => server.kill('SIGINT') && once(server, 'exit'));
   return readyAt(server);
 }

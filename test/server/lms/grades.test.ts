@@ -70,7 +70,12 @@ test('homework with hidden answers is kept back while anybody has an extension',
   const { term, lms, enter, adjust, preview, send } = await connectedClass();
   const options = ['a', 'b'].map((id) => ({ id, text: id }));
   const questions = [{ text: 'Which?', options, key: ['a'] }];
-  await term.teach({ type: 'assign', task: { kind: 'own', questions, sealed: true }, title: null, until: term.now + DAY });
+  await term.teach({
+    type: 'assign',
+    task: { kind: 'own', questions, sealed: true },
+    title: null,
+    until: term.now + DAY,
+  });
   await term.homework(1, { as: accepted(await enter(ADA)).token }, []);
   await adjust('Bob Lee', 'homework_1', { until: term.now + 3 * DAY });
   term.now += 2 * DAY;
@@ -95,7 +100,10 @@ test('nothing is sent if a mark has changed since the preview', async () => {
   const { lms, column, teach, adjust, preview } = await withLab();
   const { digest } = await preview();
   await adjust('Ada Byron', column, { understanding: 75 });
-  expect([(await teach('sendGrades', { again: false, seen: digest })).code, lms.columns]).toEqual(['changed-meanwhile', []]);
+  expect([(await teach('sendGrades', { again: false, seen: digest })).code, lms.columns]).toEqual([
+    'changed-meanwhile',
+    [],
+  ]);
 });
 
 test('a marker who is limited to a section sees and sends only its marks', async () => {
@@ -103,7 +111,9 @@ test('a marker who is limited to a section sees and sends only its marks', async
   await term.teach({ type: 'add-section', section: 'Monday' });
   await term.teach({ type: 'move-to-section', records: [await term.recordOf('Bob Lee')], section: 'Monday' });
   const token = newToken();
-  accepted(await teach('team', { command: { type: 'invite', name: 'Mo', role: 'marker', sections: ['Monday'], token } }));
+  accepted(
+    await teach('team', { command: { type: 'invite', name: 'Mo', role: 'marker', sections: ['Monday'], token } }),
+  );
   await term.enter(token);
   const { preview } = accepted(await ask('previewGrades', { again: false }));
   expect(JSON.stringify(preview)).not.toMatch(/Ada|Cy Oz/);
@@ -139,7 +149,9 @@ describe('when the LMS refuses a score', () => {
     await send();
     await adjust('Ada Byron', column, { understanding: 75 });
     await press(true);
-    expect((await ended()).refusals).toMatchObject([{ why: 'newer-grade', count: 1, students: [{ name: 'Ada Byron' }] }]);
+    expect((await ended()).refusals).toMatchObject([
+      { why: 'newer-grade', count: 1, students: [{ name: 'Ada Byron' }] },
+    ]);
     expect([(await send()).total, lab().Ada]).toEqual([1, 75]);
   });
 
@@ -255,7 +267,10 @@ describe('a sending that is under way', () => {
     release();
     term.now += 2 * DAY;
     await term.restart();
-    expect([await ended(), lab().Bob]).toMatchObject([{ end: 'interrupted', unsent: [{ name: 'Bob Lee' }] }, undefined]);
+    expect([await ended(), lab().Bob]).toMatchObject([
+      { end: 'interrupted', unsent: [{ name: 'Bob Lee' }] },
+      undefined,
+    ]);
   });
 
   test('is left alone by another server until its own has fallen silent', async () => {
@@ -267,7 +282,12 @@ describe('a sending that is under way', () => {
       return store.read(stream, after);
     };
     let ahead = 0;
-    const other = await startServer({ store: { ...store, read }, shared: true, wallTime: () => term.now + ahead, limits: LMS_LIMITS });
+    const other = await startServer({
+      store: { ...store, read },
+      shared: true,
+      wallTime: () => term.now + ahead,
+      limits: LMS_LIMITS,
+    });
     onTestFinished(other.close);
     release();
     await eventually(() => looks > 1, 'the other server to look');
@@ -277,22 +297,31 @@ describe('a sending that is under way', () => {
   });
 });
 
-test('400 students’ 30 columns survive a restart, and a second press sends nothing', { timeout: 600_000 }, async ({ skip }) => {
-  skip(process.env['SEEDS'] !== 'all', 'it belongs to the long run');
-  const { term, lms, importRoster, addColumn, press, progress, preview } = await connectedClass();
-  lms.pageSize = 100;
-  for (let i = 3; i < 400; i += 1) lms.people[100 + i] = person(`S${i}`, 'Student');
-  await importRoster();
-  const markOf = (student, column) => (student * 7 + column * 13) % 101;
-  for (let column = 0; column < 30; column += 1)
-    await addColumn(`Lab ${column}`, Array.from({ length: 400 }, (_, student) => markOf(student, column)));
-  await press();
-  await expect.poll(async () => (await progress()).left, { timeout: 200_000, interval: 200 }).toBeLessThan(8000);
-  await term.restart();
-  await expect.poll(progress, { timeout: 300_000, interval: 500 }).toMatchObject({ end: 'done', total: 12_000, refusals: [] });
-  const subs = Object.keys(lms.people).filter((sub) => lms.people[sub].role === 'student');
-  expect(lms.columns.map(({ grades }) => subs.map((sub) => grades[sub].grade))).toEqual(
-    Array.from({ length: 30 }, (_, column) => subs.map((_sub, student) => markOf(student, column))),
-  );
-  expect([lms.scoresPosted <= 12_004, (await preview()).columns]).toEqual([true, []]);
-});
+test(
+  '400 students’ 30 columns survive a restart, and a second press sends nothing',
+  { timeout: 600_000 },
+  async ({ skip }) => {
+    skip(process.env['SEEDS'] !== 'all', 'it belongs to the long run');
+    const { term, lms, importRoster, addColumn, press, progress, preview } = await connectedClass();
+    lms.pageSize = 100;
+    for (let i = 3; i < 400; i += 1) lms.people[100 + i] = person(`S${i}`, 'Student');
+    await importRoster();
+    const markOf = (student, column) => (student * 7 + column * 13) % 101;
+    for (let column = 0; column < 30; column += 1)
+      await addColumn(
+        `Lab ${column}`,
+        Array.from({ length: 400 }, (_, student) => markOf(student, column)),
+      );
+    await press();
+    await expect.poll(async () => (await progress()).left, { timeout: 200_000, interval: 200 }).toBeLessThan(8000);
+    await term.restart();
+    await expect
+      .poll(progress, { timeout: 300_000, interval: 500 })
+      .toMatchObject({ end: 'done', total: 12_000, refusals: [] });
+    const subs = Object.keys(lms.people).filter((sub) => lms.people[sub].role === 'student');
+    expect(lms.columns.map(({ grades }) => subs.map((sub) => grades[sub].grade))).toEqual(
+      Array.from({ length: 30 }, (_, column) => subs.map((_sub, student) => markOf(student, column))),
+    );
+    expect([lms.scoresPosted <= 12_004, (await preview()).columns]).toEqual([true, []]);
+  },
+);

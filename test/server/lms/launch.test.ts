@@ -25,8 +25,16 @@ describe('a launch that isn’t genuine gets no proof', () => {
     ['no expiry', { exp: undefined }, 'bad-launch'],
     ['another issuer', { iss: 'https://other.example' }, 'unknown-lms'],
     ['another client', { aud: 'other' }, 'unknown-lms'],
-    ['only a role in the institution', { [CLAIM.roles]: ['http://purl.imsglobal.org/vocab/lis/v2/institution/person#Instructor'] }, 'no-course-role'],
-    ['Canvas’s test student', { [CLAIM.roles]: ['Learner', 'http://purl.imsglobal.org/vocab/lti/system/person#TestUser'] }, 'no-course-role'],
+    [
+      'only a role in the institution',
+      { [CLAIM.roles]: ['http://purl.imsglobal.org/vocab/lis/v2/institution/person#Instructor'] },
+      'no-course-role',
+    ],
+    [
+      'Canvas’s test student',
+      { [CLAIM.roles]: ['Learner', 'http://purl.imsglobal.org/vocab/lti/system/person#TestUser'] },
+      'no-course-role',
+    ],
   ])('%s', async (_, changes, code) => {
     const { ask, posted } = await registeredClass();
     expect(await ask('finishLaunch', await posted(TOVE, changes))).toEqual({ ok: false, code, params: {} });
@@ -42,7 +50,10 @@ describe('a launch that isn’t genuine gets no proof', () => {
   test('one that another browser finishes, which doesn’t spend it', async () => {
     const { ask, posted } = await registeredClass();
     const [own, other] = [await posted(ADA), await posted(BOB)];
-    for (const stolen of [{ ...own, flow: other.flow }, { ...other, idToken: own.idToken }])
+    for (const stolen of [
+      { ...own, flow: other.flow },
+      { ...other, idToken: own.idToken },
+    ])
       expect((await ask('finishLaunch', stolen)).code).toBe('bad-launch');
     accepted(await ask('finishLaunch', own));
   });
@@ -80,7 +91,10 @@ describe('a course and its class', () => {
     expect(await launch(ADA)).toMatchObject({ role: 'student', code: null });
     accepted(await connect());
     await term.restart();
-    expect([(await launch(ADA)).code, (await term.desk()).course]).toEqual([code, { title: 'Distributed Systems', teachers: 0 }]);
+    expect([(await launch(ADA)).code, (await term.desk()).course]).toEqual([
+      code,
+      { title: 'Distributed Systems', teachers: 0 },
+    ]);
     const copied = await launch(TOVE, COPY);
     expect([copied.code, (await ask('enterCourse', { code, proof: copied.proof })).code]).toEqual([null, 'no-course']);
     expect((await connect(COPY)).code).toBe('class-connected');
@@ -133,7 +147,11 @@ describe('teachers', () => {
     accepted(await teach('course', { command: { type: 'approve', person: ravi, as: 'assistant' } }));
     const { token } = accepted(await enter(RAVI, { again: true }));
     expect((await term.enter(token)).you).toMatchObject({ role: 'assistant' });
-    for (const [request, payload] of [['previewGrades', { again: false }], ['course', {}], ['courseRoster', {}]])
+    for (const [request, payload] of [
+      ['previewGrades', { again: false }],
+      ['course', {}],
+      ['courseRoster', {}],
+    ])
       expect((await term.phone.request(request, payload)).code).toBe('not-permitted');
     term.reconnectPhone();
     accepted(await teach('team', { command: { type: 'revoke', colleague: 't1' } }));
@@ -162,7 +180,8 @@ describe('students', () => {
   test('a next page on another origin isn’t fetched', async () => {
     const { lms, teach } = await connectedClass();
     const next = `${lms.origin.replace('localhost', '127.0.0.1')}/more`;
-    lms.interfere = ({ path }, response, go) => (path === '/members' ? response.links({ next }).json({ members: [] }) : go());
+    lms.interfere = ({ path }, response, go) =>
+      path === '/members' ? response.links({ next }).json({ members: [] }) : go();
     expect([(await teach('courseRoster')).code, lms.requests.includes('GET /more')]).toEqual(['lms-refused', false]);
   });
 
@@ -188,8 +207,15 @@ describe('students', () => {
     accepted(await teach('waitingAccounts', { command: { type: 'add', person: ed.person } }));
     await importRoster();
     const { roster, waitingAccounts } = await term.desk();
-    expect([roster.slice(3).map(({ name }) => name), waitingAccounts]).toEqual([['Di Ma', 'Ed Ng', 'Fay Wu'], undefined]);
-    for (const [sub, name] of [['30', 'Di Ma'], ['31', 'Ed Ng'], ['32', 'Fay Wu']])
+    expect([roster.slice(3).map(({ name }) => name), waitingAccounts]).toEqual([
+      ['Di Ma', 'Ed Ng', 'Fay Wu'],
+      undefined,
+    ]);
+    for (const [sub, name] of [
+      ['30', 'Di Ma'],
+      ['31', 'Ed Ng'],
+      ['32', 'Fay Wu'],
+    ])
       expect(accepted(await enter(sub, { again: true })).token).toBe(await term.linkOf(await term.recordOf(name)));
   });
 

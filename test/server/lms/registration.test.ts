@@ -9,7 +9,11 @@ test('until an LMS is registered, its addresses don’t answer, no launch begins
   for (const path of ['keys', 'login', 'launch', 'register/guess'])
     expect((await fetch(`${term.origin}/lti/${path}`)).ok, path).toBe(false);
   const begun = await term.phone.request('beginLaunch', { issuer: lms.origin, loginHint: '3' });
-  expect([begun.code, (await term.store.idleSince(Infinity)).filter((stream) => stream.includes('lti')), lms.requests]).toEqual(['unknown-lms', [], []]);
+  expect([
+    begun.code,
+    (await term.store.idleSince(Infinity)).filter((stream) => stream.includes('lti')),
+    lms.requests,
+  ]).toEqual(['unknown-lms', [], []]);
 });
 
 test('an invitation registers once, asks for names, and isn’t used up by being opened', async () => {
@@ -60,7 +64,12 @@ test('a login in a frame only offers a window, and one in a window goes straight
   await fetch(lms.registrationAddress(await invite()));
   const body = new URLSearchParams({ iss: lms.origin, login_hint: '"><script>' });
   const login = (place) =>
-    fetch(`${term.origin}/lti/login`, { method: 'POST', body, redirect: 'manual', headers: { 'Sec-Fetch-Dest': place } });
+    fetch(`${term.origin}/lti/login`, {
+      method: 'POST',
+      body,
+      redirect: 'manual',
+      headers: { 'Sec-Fetch-Dest': place },
+    });
   const framed = await login('iframe');
   expect(framed.headers.get('Content-Security-Policy')).not.toContain('frame-ancestors');
   expect(await framed.text()).toContain('login_hint=%22%3E%3Cscript%3E" target="_blank"');

@@ -9,6 +9,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
 import { uploadPicture } from '#server/http/pictures.ts';
 import { pastInstaller, readBuiltPast, withSharedPasts, type PackedPast } from '#server/demo/shared-pasts.ts';
+import { startLms } from '#server/lms/lms.ts';
 import { DiskBudget } from '#server/limits/disk-budget.ts';
 import { LIMITS } from '#server/limits/limits.ts';
 import { newRateLimits } from '#server/limits/rate-limiters.ts';
@@ -202,6 +203,7 @@ export class InProcessServer {
       classPassword: new ClassPassword({ classPassword: null, publicUrl: null, inImage: false }, store),
       demoPast: pastInstaller(store, demoPast),
       signIn: refused('no-sign-in'),
+      lms: startLms({ ...both, store, wallTime, shared: false }),
       limitsClasses: false,
       rateLimits: newRateLimits(LIMITS, clock),
       disk: new DiskBudget(LIMITS.diskBytes, undefined, log),

@@ -1,6 +1,13 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { countedColumns, isFlagged, averageOf, isCounted, type Gradebook, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
+  import {
+    countedColumns,
+    isFlagged,
+    averageOf,
+    isCounted,
+    type Gradebook,
+    type GradebookColumn,
+  } from '#shared/class/marks/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
   import { columnTitle } from '#shared/class/marks/column-titles.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';

@@ -4,12 +4,7 @@
  */
 import Papa from 'papaparse';
 import { grouped } from '#shared/class/base/collections.ts';
-import {
-  averageOf,
-  cellOf,
-  type Gradebook,
-  type GradebookRow,
-} from '#shared/class/marks/gradebook.ts';
+import { averageOf, cellOf, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { MARK_KINDS } from '#shared/class/base/columns.ts';
 import { columnTitle, gradeItemTitle } from '#shared/class/marks/column-titles.ts';
 import { identifierKey } from '#shared/class/people/roster/roster.ts';

@@ -19,6 +19,11 @@
   {/snippet}
 </Gradebook>
 {#if isSending && view.course}
-  <SendGrades {model} {view} onroster={() => address.showStudents({ filter: ROSTER_QUERY.show })} onclose={() => (isSending = false)} />
+  <SendGrades
+    {model}
+    {view}
+    onroster={() => address.showStudents({ filter: ROSTER_QUERY.show })}
+    onclose={() => (isSending = false)}
+  />
 {/if}
 {#if model.may('co-instructor')}<StoredSheets {model} {view} />{/if}

@@ -4,7 +4,16 @@
  * LMS vouches for none, so it is tied to the roster entry that has its `lmsId`, which only the instructor gives it (ADR 75).
  */
 import type { CampusUser, Joined, RecordId } from '../../base/people.ts';
-import { dormantRecords, personalLinkOf, recordOf, recordsIn, withRecords, type Register, type StoredRecord, type StudentRecord } from './records.ts';
+import {
+  dormantRecords,
+  personalLinkOf,
+  recordOf,
+  recordsIn,
+  withRecords,
+  type Register,
+  type StoredRecord,
+  type StudentRecord,
+} from './records.ts';
 import { IDENTIFIERS, type RosterEntry } from '../roster/roster.ts';
 
 export interface WaitingAccountView extends Omit<CampusUser, 'identifiers' | 'listing'> {
@@ -51,7 +60,12 @@ export function linkOfAccount(register: Register, { person, listing }: CampusUse
 }
 
 /** Ties an LMS account to a student, who joins the roster if they aren't on it. Without `record`, they are a new student. */
-export function withListing(register: Register, record: StudentRecord | null, account: CampusUser, now: Joined): Register {
+export function withListing(
+  register: Register,
+  record: StudentRecord | null,
+  account: CampusUser,
+  now: Joined,
+): Register {
   const { name, person, listing } = account;
   if (listing === undefined) return register;
   const numbered = register.numbered + Number(record === null);
@@ -113,7 +127,10 @@ export function withoutWaiting(register: Register, isGone: (account: CampusUser)
 export function withoutWaitingFor(register: Register, id: RecordId): Register {
   const parts = recordOf(register, id)?.parts ?? [];
   return withoutWaiting(register, (account) =>
-    parts.some(({ entry }) => identifies(asVouched(account), entry) || (account.listing && account.listing.lmsId === entry?.lmsId)),
+    parts.some(
+      ({ entry }) =>
+        identifies(asVouched(account), entry) || (account.listing && account.listing.lmsId === entry?.lmsId),
+    ),
   );
 }
 

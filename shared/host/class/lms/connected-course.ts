@@ -56,7 +56,9 @@ export class ConnectedCourse {
   }
 
   get teachers(): readonly WaitingTeacher[] {
-    return [...this.#rows].flatMap(([row, text]) => (row.startsWith(TEACHER) ? [JSON.parse(text) as WaitingTeacher] : []));
+    return [...this.#rows].flatMap(([row, text]) =>
+      row.startsWith(TEACHER) ? [JSON.parse(text) as WaitingTeacher] : [],
+    );
   }
 
   get view(): DashboardView['course'] {
@@ -102,7 +104,8 @@ export class ConnectedCourse {
     if (before.stored === after.stored || !this.#rows.has(COURSE)) return;
     const accountsIn = ({ stored }: Register) => [...stored.values()].flatMap(({ entry }) => entry?.lmsId ?? []);
     const kept = new Set(accountsIn(after));
-    for (const lmsId of accountsIn(before)) if (!kept.has(lmsId)) await forgetScores(this.#store, this.#log.code, lmsId);
+    for (const lmsId of accountsIn(before))
+      if (!kept.has(lmsId)) await forgetScores(this.#store, this.#log.code, lmsId);
   }
 
   async #set(row: string, value: Course | WaitingTeacher | null): Promise<Refused | null> {

@@ -38,7 +38,11 @@ export function previewOf(
 }
 
 /** `records`: the students whom the viewer may see. The figures are those of the whole sending. */
-export function sendingView({ sending, scores }: StoredScores, records: readonly StudentRecord[], platform: string): SendingView | null {
+export function sendingView(
+  { sending, scores }: StoredScores,
+  records: readonly StudentRecord[],
+  platform: string,
+): SendingView | null {
   if (sending === null) return null;
   const { columns, ...progress } = sending;
   const students = records.flatMap((record) => {
@@ -52,7 +56,10 @@ export function sendingView({ sending, scores }: StoredScores, records: readonly
   return {
     ...progress,
     left: [...scores.values()].reduce((sum, { due }) => sum + Object.keys(due).length, 0),
-    unsent: sending.end === undefined ? [] : students.filter(({ due }) => Object.keys(due).length > 0).map(({ student }) => student),
+    unsent:
+      sending.end === undefined
+        ? []
+        : students.filter(({ due }) => Object.keys(due).length > 0).map(({ student }) => student),
     refusals: [...alike].map(([refusal, group]) => ({
       ...(JSON.parse(refusal) as ScoreRefusal),
       count: group.length,

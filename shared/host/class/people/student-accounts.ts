@@ -12,7 +12,14 @@ import {
   withWaiting,
 } from '#shared/class/people/records/accounts.ts';
 import type { CampusUser, RecordId } from '#shared/class/base/people.ts';
-import { recordOf, recordWithLink, rosterOf, withNewLinks, withRecords, type Register } from '#shared/class/people/records/records.ts';
+import {
+  recordOf,
+  recordWithLink,
+  rosterOf,
+  withNewLinks,
+  withRecords,
+  type Register,
+} from '#shared/class/people/records/records.ts';
 import { MAX_NAMES, tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
@@ -88,7 +95,8 @@ export class StudentAccounts {
     const { record: id = '', replace = false } = command.type === 'match' ? command : {};
     const found = this.#personalData.recordOf(id);
     if (command.type === 'match' && found === null) return refused('unknown-student');
-    if (!found?.listed && rosterOf(this.#personalData.register).length >= MAX_NAMES) return refused('roster-full', { most: MAX_NAMES });
+    if (!found?.listed && rosterOf(this.#personalData.register).length >= MAX_NAMES)
+      return refused('roster-full', { most: MAX_NAMES });
     const isTied = found?.parts[0].entry?.lmsId !== undefined;
     if (isTied && !replace) return refused('changed-meanwhile');
     const refusal = isTied ? await this.#enrolment.replaceLink(found.id, newLink) : null;

@@ -197,7 +197,12 @@ export class Classes extends Registry<Classroom> {
     if (stored === null) return null;
     const personalData = await readPersonalData(this.#deps, code, pseudonymsIn(stored.state, peopleIn(stored.state)));
     const course = await store.names(courseStream(code));
-    const classroom = this.#build(code, { ...stored, ...personalData, course, reasons: await readReasons(this.#deps, code) });
+    const classroom = this.#build(code, {
+      ...stored,
+      ...personalData,
+      course,
+      reasons: await readReasons(this.#deps, code),
+    });
     await classroom.downtime.catchUp();
     // Without its snapshot, a class may count as full. Its first request then waits until a new snapshot frees the space.
     const isShort = classroom.size() > limits.classLog / 2;

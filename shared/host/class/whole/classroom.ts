@@ -81,7 +81,8 @@ import { TeamAccess } from '../meetings/team-access.ts';
 import type { MarksDecision } from '#shared/class/marks/types.ts';
 import { workLookupOf } from '#shared/class/homework/work-lookup.ts';
 
-export type LoadedClass = StoredLog & StoredPersonalData & { readonly reasons: readonly StoredReason[]; readonly course: ReadonlyMap<string, string> };
+export type LoadedClass = StoredLog &
+  StoredPersonalData & { readonly reasons: readonly StoredReason[]; readonly course: ReadonlyMap<string, string> };
 
 export class Classroom implements RegistryItem {
   readonly code: string;

@@ -55,7 +55,12 @@ export const COURSE_HANDLERS = {
 } satisfies Partial<Handlers>;
 
 /** Null while the teacher waits for the owner. `held` is kept if it is already theirs, so that only a new browser adds a token. */
-async function teachersToken(classroom: Classroom, { account, course }: Launch, again: boolean, held = ''): Promise<string | null | Refused> {
+async function teachersToken(
+  classroom: Classroom,
+  { account, course }: Launch,
+  again: boolean,
+  held = '',
+): Promise<string | null | Refused> {
   const { state } = classroom;
   const { person, name, label } = account;
   // Approving stores the tie before it ends the wait, so this must be read first.
@@ -76,7 +81,8 @@ async function run(classroom: Classroom, command: CourseCommand, { launches }: L
   const { course, state } = classroom;
   /** The tie's own token is given to nobody. It only makes the tie end with the member's link. */
   const admit = async ({ person, label }: WaitingTeacher, id: TeacherId, seen = state): Promise<Refused | null> =>
-    (await classroom.teamAccounts.tie(id, { person, label, link: hashToken(newToken()) }, seen)) ?? course.removeTeacher(person);
+    (await classroom.teamAccounts.tie(id, { person, label, link: hashToken(newToken()) }, seen)) ??
+    course.removeTeacher(person);
   switch (command.type) {
     case 'connect': {
       const launch = await launches.read(command.proof);
@@ -125,8 +131,13 @@ export async function withServices<Given>(
 }
 
 /** Moodle lists a non-editing teacher as a student, so whoever has come as a teacher is left out. */
-export async function studentsOf(classroom: Classroom, services: CourseServices): Promise<readonly (RosterEntry & { readonly lmsId: string })[]> {
+export async function studentsOf(
+  classroom: Classroom,
+  services: CourseServices,
+): Promise<readonly (RosterEntry & { readonly lmsId: string })[]> {
   const students = await services.students();
-  const teachers = new Set([...(await classroom.teamAccounts.ties()), ...classroom.course.teachers].map(({ person }) => person));
+  const teachers = new Set(
+    [...(await classroom.teamAccounts.ties()), ...classroom.course.teachers].map(({ person }) => person),
+  );
   return students.filter(({ lmsId }) => !teachers.has(personOf(lmsId)));
 }

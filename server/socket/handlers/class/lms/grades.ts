@@ -2,7 +2,13 @@
 import type { ColumnId } from '#shared/class/base/columns.ts';
 import { digestOf } from '#shared/class/base/digest.ts';
 import { lmsAccountOf, type Course } from '#shared/class/lms/course.ts';
-import { scoreChanges, withDue, type CourseScores, type ScoreChange, type ScoreSources } from '#shared/class/lms/scores.ts';
+import {
+  scoreChanges,
+  withDue,
+  type CourseScores,
+  type ScoreChange,
+  type ScoreSources,
+} from '#shared/class/lms/scores.ts';
 import { columnTitle } from '#shared/class/marks/column-titles.ts';
 import type { GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { isColumnSealed } from '#shared/class/marks/term-marks.ts';
@@ -32,7 +38,11 @@ export const GRADES_HANDLERS = {
       const changes = await changesIn(sources, again, lms.clock);
       const teacher = classroom.team.find(author.by);
       const mayEnrol = teacher !== null && hasRole(teacher, 'co-instructor');
-      const preview = { ...previewOf(sources, changes, titles), digest: digestOf(changes), newcomers: mayEnrol ? newcomers : [] };
+      const preview = {
+        ...previewOf(sources, changes, titles),
+        digest: digestOf(changes),
+        newcomers: mayEnrol ? newcomers : [],
+      };
       return { ok: true, preview } as const;
     }),
   ),
@@ -67,10 +77,20 @@ interface Gathered extends Omit<ScoreSources, 'scores'> {
 }
 
 /** The course as it is now, and the marks of the students whom the sender teaches. */
-async function gather(classroom: Classroom, services: CourseServices, { platform }: Course, sees: (student: string) => boolean, clock: Clock): Promise<Gathered> {
+async function gather(
+  classroom: Classroom,
+  services: CourseServices,
+  { platform }: Course,
+  sees: (student: string) => boolean,
+  clock: Clock,
+): Promise<Gathered> {
   const [members, columns] = await Promise.all([studentsOf(classroom, services), services.columns()]);
   const { students, rowOf, ...headings } = await gradebookIn(classroom);
-  const { code, state, personalData: { register } } = classroom;
+  const {
+    code,
+    state,
+    personalData: { register },
+  } = classroom;
   const sealed = headings.columns.filter((column) => isColumnSealed(state, register, column, classroom.now()));
   const rows: GradebookRow[] = [];
   const seen = students.filter(({ record }) => sees(record));
@@ -79,7 +99,9 @@ async function gather(classroom: Classroom, services: CourseServices, { platform
   return {
     book: { ...headings, rows },
     sealed: new Set(sealed.map(({ id }) => id)),
-    accounts: new Map(members.flatMap(({ lmsId }) => [tied.get(lmsId) ?? []].flat().map((record) => [record, lmsId] as const))),
+    accounts: new Map(
+      members.flatMap(({ lmsId }) => [tied.get(lmsId) ?? []].flat().map((record) => [record, lmsId] as const)),
+    ),
     existing: new Set(columns.keys()),
     titles: new Map([
       ...headings.columns.map((column) => [column.id, columnTitle(code, column, null)] as const),
