@@ -80,9 +80,15 @@ export async function connectedClass(store?: Store) {
     return ended();
   }
   /** Adds an uploaded column with these marks, in the roster's order. */
-  async function addColumn(title: string, marks: readonly number[]): Promise<string> {
+  async function addColumn(title: string, marks: readonly number[], more = {}): Promise<string> {
     const records = await term.records();
-    return term.uploads({ type: 'add', title, marks: marks.map((mark, i) => ({ record: records[i].record, mark })) });
+    return term.uploads({
+      type: 'add',
+      title,
+      marks: marks.map((mark, i) => ({ record: records[i].record, mark: Math.min(100, mark), points: mark })),
+      outOf: 100,
+      ...more,
+    });
   }
   const adjust = async (name: string, column: string, adjustment: object) =>
     term.records({ type: 'adjust', record: await term.recordOf(name), columns: [column], adjustment });

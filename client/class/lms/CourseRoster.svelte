@@ -19,8 +19,6 @@
   <p><button class="button" onclick={() => void fetched.refresh()}>{m.keep_again()}</button></p>
 {:else if fetched.answer === null}
   <p class="quiet" role="status">{m.lms_asking()}</p>
-{:else if fetched.answer.students.length === 0}
-  <p>{m.lms_no_students()}</p>
 {:else}
   <RosterCard {model} {view} course={fetched.answer.students} {onsent} />
 {/if}

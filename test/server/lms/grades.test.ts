@@ -68,8 +68,7 @@ test('unfinished homework is blank until it is due, and then 0', async () => {
 
 test('homework with hidden answers is kept back while anybody has an extension', async () => {
   const { term, lms, enter, adjust, preview, send } = await connectedClass();
-  const options = ['a', 'b'].map((id) => ({ id, text: id }));
-  const questions = [{ text: 'Which?', options, key: ['a'] }];
+  const questions = [{ text: 'Which?', options: ['This', 'That'], answer: 0 }];
   await term.teach({
     type: 'assign',
     task: { kind: 'own', questions, sealed: true },
@@ -87,7 +86,7 @@ test('homework with hidden answers is kept back while anybody has an extension',
 
 test('the preview names marks over 100, students who aren’t in the course, and the course’s newcomers', async () => {
   const { lms, addColumn, preview, send } = await connectedClass();
-  await addColumn('Lab', [105, 80, 90]);
+  await addColumn('Lab', [105, 80, 90], { bonus: 'keep' });
   lms.people[CY].suspended = true;
   lms.people['30'] = person('Di', 'Ma');
   const { over100, notInCourse, newcomers } = await preview();
@@ -114,7 +113,7 @@ test('a marker who is limited to a section sees and sends only its marks', async
   accepted(
     await teach('team', { command: { type: 'invite', name: 'Mo', role: 'marker', sections: ['Monday'], token } }),
   );
-  await term.enter(token);
+  accepted(await term.phone.enterClass(term.code, token));
   const { preview } = accepted(await ask('previewGrades', { again: false }));
   expect(JSON.stringify(preview)).not.toMatch(/Ada|Cy Oz/);
   accepted(await ask('sendGrades', { again: false, seen: preview.digest }));

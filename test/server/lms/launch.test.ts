@@ -117,7 +117,9 @@ describe('a course and its class', () => {
 
   test('a class’s material has nothing of its course', async () => {
     const { teach, lms } = await connectedClass();
-    expect(JSON.stringify(accepted(await teach('material')))).not.toMatch(new RegExp(`LMS234|${lms.origin}`));
+    expect(JSON.stringify(accepted(await teach('material', { part: 0 })))).not.toMatch(
+      new RegExp(`LMS234|${lms.origin}`),
+    );
   });
 });
 
@@ -126,7 +128,7 @@ describe('teachers', () => {
     const { term, enter, connect } = await connectedClass();
     const [first, second] = [accepted(await enter(TOVE)).token, accepted(await enter(TOVE)).token];
     expect([first === second, accepted(await enter(TOVE, { token: first })).token]).toEqual([false, first]);
-    expect(await term.enter(second)).toMatchObject({ role: 'instructor' });
+    expect(accepted(await term.phone.enterClass(term.code, second)).class).toMatchObject({ role: 'instructor' });
     term.reconnectPhone();
     const token = newToken();
     accepted(await term.instructor.request('relink', { token }));
@@ -146,7 +148,7 @@ describe('teachers', () => {
     expect([name, (await term.desk()).course.teachers]).toEqual(['Ravi Naidu', 1]);
     accepted(await teach('course', { command: { type: 'approve', person: ravi, as: 'assistant' } }));
     const { token } = accepted(await enter(RAVI, { again: true }));
-    expect((await term.enter(token)).you).toMatchObject({ role: 'assistant' });
+    expect(accepted(await term.phone.enterClass(term.code, token)).class.you).toMatchObject({ role: 'assistant' });
     for (const [request, payload] of [
       ['previewGrades', { again: false }],
       ['course', {}],

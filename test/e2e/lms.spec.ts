@@ -1,0 +1,172 @@
+/** LTI 1.3 against a stand-in for Moodle, which is another site and shows the tool in a frame. The server has a base path. */
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import type { Browser, Page } from '@playwright/test';
+import { BUILT_SERVER } from '../../tools/build.ts';
+import { LiveInstructor } from '../support/live-class.ts';
+import { PATIENT_SERVER } from '../support/patience.ts';
+import { readyAt } from '../support/server-process.ts';
+import { person, StandInLms } from '../support/stand-in-lms.ts';
+import { expect, test as watched } from './fixtures.ts';
+import { lookAround, LOOKS } from './support/look.ts';
+import { picture } from './support/pictures.ts';
+
+const [TOVE, RAVI, ADA, BOB, CY] = ['3', '4', '11', '12', '13'];
+
+const test = watched.extend({
+  site: async ({ page, tolerate }, use) => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'three-armies-lms-'));
+    const env = { ...process.env, ...PATIENT_SERVER, BASE: '/paxos', PORT: '0', HOST: '127.0.0.1', DATA: folder };
+    const server = spawn(process.execPath, [BUILT_SERVER], { env });
+    const lms = await new StandInLms().start();
+    const { origin } = new URL(await readyAt(server));
+    tolerate(new RegExp(`^left the origin: ${lms.origin}/`));
+    lms.people = {
+      [TOVE]: person('Tove', 'Lindqvist', { role: 'teacher' }),
+      [RAVI]: person('Ravi', 'Naidu', { role: 'non-editing' }),
+      [ADA]: person('Ada', 'Byron', { number: '0011' }),
+      [BOB]: person('Bob', 'Lee', { number: '0012' }),
+    };
+    const command = [BUILT_SERVER, 'lms', 'invite', lms.origin, '--url', origin];
+    const [invitation] = /http\S+register\S+/.exec(execFileSync(process.execPath, command, { env, encoding: 'utf8' }));
+    await page.goto(lms.registrationAddress(invitation));
+    await expect(page.getByText('It is registered.')).toBeVisible();
+    await use({ lms, origin });
+    server.kill('SIGKILL');
+    lms.close();
+    rmSync(folder, { recursive: true });
+  },
+});
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+const look = (page: Page, state: string) => lookAround(page, state, LOOKS.toReversed());
+
+/** The course's page in a new browser that blocks third-party cookies, so that a frame has no storage. */
+async function coursePage(browser: Browser, lms: StandInLms, sub: string): Promise<Page> {
+  const context = await browser.newContext();
+  await context.addInitScript(() => {
+    const refuse = () => {
+      throw new DOMException('Access is denied for this document.', 'SecurityError');
+    };
+    for (const name of window.top === window ? [] : ['localStorage', 'sessionStorage'])
+      Object.defineProperty(window, name, { get: refuse });
+  });
+  const page = await context.newPage();
+  await page.goto(`${lms.origin}/course?as=${sub}`);
+  return page;
+}
+
+async function openTool(course: Page): Promise<Page> {
+  const opened = course.context().waitForEvent('page');
+  await course.frameLocator('iframe').getByRole('link', { name: 'Open in a new tab' }).click();
+  return opened;
+}
+
+test('a teacher connects a course, its people come in by its link, and the marks go back @picture @ci', async ({
+  browser,
+  site,
+}) => {
+  const { lms, origin } = site;
+  const launch = async (sub: string) => openTool(await coursePage(browser, lms, sub));
+  const tove = await launch(TOVE);
+
+  await test.step('the teacher starts a class, and unticks a colleague in the roster', async () => {
+    await expect(tove.getByRole('heading', { name: 'Distributed Systems' })).toBeVisible();
+    await look(tove, 'lms-connect');
+    await picture('lms-connect', tove.locator('section.narrow'));
+    await press(tove, 'Start a class for this course');
+    await tove.getByRole('checkbox', { name: /Ravi Naidu/ }).uncheck();
+    await expect(tove.getByRole('button', { name: 'Upload roster' })).toHaveAttribute('aria-disabled', 'false');
+    await look(tove, 'lms-roster');
+    await picture('lms-connect', tove.locator('.card:visible'));
+    await press(tove, 'Upload roster');
+    await expect(tove.getByRole('button', { name: 'Bob Lee', exact: true })).toBeVisible();
+  });
+  const [, code] = /\/desk\/(\w{6})/.exec(tove.url());
+
+  await test.step('a student is in the class without typing, and the link takes the teacher to the dashboard', async () => {
+    const ada = await launch(ADA);
+    await expect(ada).toHaveURL(`${origin}/paxos/class/${code}`);
+    await expect(ada.getByText('Ada Byron').first()).toBeVisible();
+    const elsewhere = await launch(TOVE);
+    await expect(elsewhere.getByRole('tab', { name: 'Settings' })).toBeVisible();
+    for (const page of [ada, elsewhere]) await page.context().close();
+  });
+
+  await test.step('another teacher waits, through a reload, until the owner approves them', async () => {
+    const ravi = await launch(RAVI);
+    await expect(ravi.getByRole('heading', { name: 'Waiting for the class’s owner' })).toBeVisible();
+    await ravi.reload();
+    await expect(ravi.getByRole('heading', { name: 'Waiting for the class’s owner' })).toBeVisible();
+    await press(tove, 'Review');
+    await tove.getByLabel('Role in the team').selectOption({ index: 1 });
+    await look(tove, 'lms-teachers');
+    await press(tove, 'Approve');
+    await expect(ravi).toHaveURL(new RegExp(`/desk/${code}`));
+    await ravi.context().close();
+  });
+
+  const owner = new LiveInstructor(origin, 'owner');
+  owner.code = code;
+  await owner.enterClass(await tove.evaluate((key) => localStorage.getItem(key), `three-armies/desk/${code}`));
+  const marks = [70, 80].map((mark, i) => ({ record: `r${i + 1}`, mark }));
+  const { column } = await owner.request('uploads', { command: { type: 'add', title: 'Lab', marks } });
+  const dialog = tove.getByRole('dialog');
+
+  await test.step('the first week’s marks arrive', async () => {
+    await tove.getByRole('tab', { name: 'Marks' }).click();
+    await press(tove, 'Send grades');
+    await press(tove, 'Send 2 marks');
+    await expect(dialog.getByText('All 2 marks have arrived.')).toBeVisible();
+    expect(Object.values(lms.gradebook())).toEqual([{ Ada: 70, Bob: 80 }]);
+    await tove.keyboard.press('Escape');
+  });
+
+  await test.step('the second week has a changed mark, an excuse that is refused, and a new student who is waiting', async () => {
+    for (const [record, adjustment] of [
+      ['r1', { understanding: 75 }],
+      ['r2', { excused: true }],
+    ])
+      await owner.request('records', { command: { type: 'adjust', record, columns: [column], adjustment } });
+    lms.people[CY] = person('Cy', 'Oz');
+    lms.columns[0].locked = [BOB];
+    const cy = await launch(CY);
+    await expect(cy.getByRole('heading', { name: 'Waiting for your instructor' })).toBeVisible();
+    await press(tove, 'Send grades');
+    await expect(dialog.getByText('70 → 75')).toBeVisible();
+    await look(tove, 'lms-preview');
+    await picture('lms-send', dialog);
+    await press(tove, 'Add to the roster');
+    await expect(cy).toHaveURL(`${origin}/paxos/class/${code}`);
+    await press(tove, /^Send \d marks$/);
+    await expect(dialog.getByText(/If they are locked/)).toBeVisible();
+    await expect(dialog.getByText('Bob Lee · 0012')).toBeVisible();
+    await look(tove, 'lms-report');
+    await picture('lms-send', dialog);
+    expect(lms.gradebook()[`Three Armies ${code}: Lab`]).toMatchObject({ Ada: 75, Bob: 80 });
+  });
+  owner.close();
+});
+
+test('a launch that another browser finishes, or that is repeated, is refused @ci', async ({
+  browser,
+  site: { lms },
+}) => {
+  const course = await coursePage(browser, lms, ADA);
+  const stolen = Promise.withResolvers<string>();
+  lms.interfere = ({ path: route, originalUrl }, response, next) => {
+    if (route !== '/auth') return next();
+    lms.interfere = (_request, _response, go) => go();
+    stolen.resolve(lms.origin + originalUrl);
+    return response.sendStatus(204);
+  };
+  await openTool(course);
+  const other = await (await browser.newContext()).newPage();
+  await other.goto(await stolen.promise);
+  await expect(other.getByText('or was opened in another browser')).toBeVisible();
+  await expect((await openTool(course)).getByText('This link has expired, or was already used.')).toBeVisible();
+  await course.reload();
+  await expect((await openTool(course)).getByRole('heading', { name: 'This course has no class yet' })).toBeVisible();
+});
