@@ -29,7 +29,7 @@ const test = watched.extend({
       [ADA]: person('Ada', 'Byron', { number: '0011' }),
       [BOB]: person('Bob', 'Lee', { number: '0012' }),
     };
-    const command = [BUILT_SERVER, 'lms', 'invite', lms.origin, '--url', origin];
+    const command = [path.join(BUILT_SERVER, '../three-armies.js'), 'lms', 'invite', lms.origin, '--url', origin];
     const [invitation] = /http\S+register\S+/.exec(execFileSync(process.execPath, command, { env, encoding: 'utf8' }));
     await page.goto(lms.registrationAddress(invitation));
     await expect(page.getByText('It is registered.')).toBeVisible();
@@ -110,7 +110,7 @@ test('a teacher connects a course, its people come in by its link, and the marks
 
   const owner = new LiveInstructor(origin, 'owner');
   owner.code = code;
-  await owner.enterClass(await tove.evaluate((key) => localStorage.getItem(key), `three-armies/desk/${code}`));
+  await owner.enterClass(await tove.evaluate((key) => localStorage.getItem(key), `desk/${code}`));
   const marks = [70, 80].map((mark, i) => ({ record: `r${i + 1}`, mark }));
   const { column } = await owner.request('uploads', { command: { type: 'add', title: 'Lab', marks } });
   const dialog = tove.getByRole('dialog');

@@ -9,7 +9,7 @@
     type GradebookColumn,
   } from '#shared/class/marks/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
-  import { columnTitle } from '#shared/class/marks/column-titles.ts';
+  import { columnTitle, gradeItemTitle } from '#shared/class/marks/column-titles.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { FILE_TYPES, saveFile, datedName } from '#client/platform/browser/save-file.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
@@ -22,7 +22,7 @@
   import { markKindWords } from '#client/ui/words/marks.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import { fetchDetailColumns } from './column-details.ts';
-  import { canvasTitle, gradeFile, gradeItemTitle, type GradeFileOptions, type Omission } from './grade-files.ts';
+  import { canvasTitle, gradeFile, type GradeFileOptions, type Omission } from './grade-files.ts';
   import { columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
   import SectionFilter from '../../people/sections/SectionFilter.svelte';
   import RecordNotices from '../../people/records/RecordNotices.svelte';
