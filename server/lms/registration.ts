@@ -36,7 +36,6 @@ function descriptionOf(site: string): object {
     response_types: ['id_token'],
     grant_types: ['implicit', 'client_credentials'],
     client_name: 'Three Armies',
-    logo_uri: `${site}/icon.svg`,
     initiate_login_uri: site + TOOL_PATH.login,
     redirect_uris: [launch],
     jwks_uri: site + TOOL_PATH.keys,

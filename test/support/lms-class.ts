@@ -85,8 +85,7 @@ export async function connectedClass(store?: Store) {
     return term.uploads({
       type: 'add',
       title,
-      marks: marks.map((mark, i) => ({ record: records[i].record, mark: Math.min(100, mark), points: mark })),
-      outOf: 100,
+      marks: marks.map((mark, i) => ({ record: records[i].record, mark })),
       ...more,
     });
   }

@@ -15,7 +15,7 @@
   }: DashboardProps & { credential: Credential; onlyIfUrgent?: boolean } = $props();
 
   const isUnsecured = $derived(
-    model.may('owner') && !view.recoverable && !isLinkSaved(credential) && !isTiedHere(credential),
+    model.may('owner') && !view.recoverable && !view.course && !isLinkSaved(credential) && !isTiedHere(credential),
   );
   const hasMarks = $derived(
     (view.students.length + view.absent.length > 0 && (view.meeting > 1 || view.agenda.at > 0 || !!view.recess)) ||
