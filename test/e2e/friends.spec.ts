@@ -102,7 +102,7 @@ test('four friends all see the ending of each battle in a set, and then one of t
     await expect(ann.page.getByText(/^That was Paxos/)).toBeVisible();
     await expect(ann.page.getByRole('link', { name: 'See why it works' })).toHaveAttribute('href', '/lessons');
     await ann.button(/^Start a match/).click();
-    await expect(ben.page.getByText('Moves left: 7 of 7')).toBeVisible();
+    await expect(ben.page.getByText('Moves left: 5 of 5')).toBeVisible();
     for (const { page } of [ann, cat, dev]) {
       await expect(page.getByText('Ben commands the red army')).toBeInViewport();
       await expect(page.getByRole('timer')).toBeInViewport();
@@ -110,7 +110,7 @@ test('four friends all see the ending of each battle in a set, and then one of t
     await look(ann.page, 'friends-versus-start', 'phone');
     for (const friend of friends) await idle(friend, false);
     await ben.page.locator('.messenger').first().click();
-    await expect(ben.page.getByText('Moves left: 6 of 7')).toBeVisible();
+    await expect(ben.page.getByText('Moves left: 4 of 5')).toBeVisible();
     await look(ben.page, 'friends-red', 'phone');
     const officer = await Promise.any(
       [ann, cat, dev].map((one) =>
@@ -129,7 +129,7 @@ test('four friends all see the ending of each battle in a set, and then one of t
     await look(officer.page, 'friends-officer', 'phone');
     await ben.button('Raid Ann').click();
     await idle(officer, false);
-    await expect(ben.page.getByText('Moves left: 4 of 7')).toBeVisible();
+    await expect(ben.page.getByText('Moves left: 2 of 5')).toBeVisible();
     await atDawn(ann);
     await skipDawn(ann.page);
     await expect(dawnOn(ann.page)).toContainText('Ben captured a letter and raided you');

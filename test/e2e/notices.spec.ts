@@ -105,7 +105,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 
       // An officer's valley has room for them, and a general's doesn't.
       if (screen === 'phone' && seat.startsWith('A'))
-        await page.getByRole('button', { name: /^\d notices/ }).press('Enter');
+        await page.getByRole('button', { name: /\d notices$/ }).press('Enter');
       await person.press(person.button('Dismiss'));
       await expect(page.getByText('Your move arrived too late')).toHaveCount(0);
       close();

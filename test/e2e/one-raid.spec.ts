@@ -7,7 +7,7 @@ import { Person } from './support/person.ts';
 import { RuleFollower } from './support/rule-follower.ts';
 
 /** Names that survive minifying: from two-phase commit's rules, view and table, its lessons and its verdict. */
-const TWO_PHASE_COMMIT = ['sentBeforeRaid', 'Blocked, and right to wait', 'tpc_prompt_obey()', 'tpc_story_blocked()'];
+const TWO_PHASE_COMMIT = ['waitingSince', 'Blocked, and right to wait', 'tpc_prompt_obey()', 'tpc_story_blocked()'];
 
 /** The host of solo games has the rules and lessons of every protocol. */
 const isOfPage = (address: string): boolean => address.endsWith('.js') && !address.includes('solo-host.worker');

@@ -142,7 +142,8 @@ function mostProminent(desk: string): Element | true | null {
   if (scope === null || scope.matches('[aria-busy=true]')) return null;
   const offered = (selector: string, within = scope): Element[] =>
     [...within.querySelectorAll(selector)].filter(
-      (one) => one.checkVisibility() && !one.matches(':disabled, [aria-disabled=true], [aria-hidden=true]'),
+      (one) =>
+        one.checkVisibility() && !one.matches(':disabled, [aria-disabled=true], [aria-hidden=true], [data-move=wait]'),
     );
   const OPTION = '[aria-pressed], [data-option], label:has(input[type=radio], input[type=checkbox])';
   const board = dialog === null ? offered('.board', document.body) : [];

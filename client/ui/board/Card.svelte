@@ -19,13 +19,15 @@
   }: CardProps = $props();
 </script>
 
-{#snippet face()}
-  <!-- A caption may tick, and a name that changes would be read out each time. -->
-  {#if caption !== ''}<small class="muted" aria-hidden={label !== undefined}>{caption}</small>{/if}
-  <b>
+<!-- A label stands in for the face. It leaves out the caption, which may tick, and would then be read out again and again. -->
+{#snippet face(name: string | undefined)}
+  {const isNamed = $derived(name !== undefined)}
+  {#if isNamed}<span class="hidden">{name}</span>{/if}
+  {#if caption !== ''}<small class="muted" aria-hidden={isNamed}>{caption}</small>{/if}
+  <b aria-hidden={isNamed}>
     {#if icon}<Icon name={icon} />{/if}{title}
   </b>
-  {#if detail !== ''}<small>{detail}</small>{/if}
+  {#if detail !== ''}<small aria-hidden={isNamed}>{detail}</small>{/if}
 {/snippet}
 
 {#if onpress}
@@ -33,23 +35,16 @@
     class={['face', look, { hinted, open: isOpen }]}
     type="button"
     data-move={move}
-    aria-label={label && labelInName([title, detail], label)}
     aria-pressed={picked}
     aria-current={hinted ? 'step' : undefined}
     onclick={onpress}
   >
-    {@render face()}{#if picked !== undefined}
+    {@render face(label && labelInName([title, detail], label))}{#if picked !== undefined}
       <span class="tick"><Icon name="check" /></span>
     {/if}
   </button>
 {:else}
-  <p class={['face', look, { hinted }]}>
-    {#if label === undefined}
-      {@render face()}
-    {:else}
-      <span class="hidden">{label}</span><span aria-hidden="true">{@render face()}</span>
-    {/if}
-  </p>
+  <p class={['face', look, { hinted }]}>{@render face(label)}</p>
 {/if}
 
 <style>

@@ -10,9 +10,12 @@ const plain = (text?: string | null): string => (text ?? '').replaceAll(/\s+/g, 
 
 /** A control's name, without the visible words that `labelInName` adds to its label. */
 export function nameOf(control: Element): string {
-  const name = plain(control.getAttribute('aria-label') ?? control.textContent);
+  const label = control.matches('.face')
+    ? control.querySelector('.hidden')?.textContent
+    : control.getAttribute('aria-label');
+  const name = plain(label ?? control.textContent);
   if (control.matches('.cell')) return name.replace(/^.*: /, '');
-  if (!control.matches('[aria-label]:is(.stamp, .face)')) return name;
+  if (!label || !control.matches('.stamp, .face')) return name;
   const face = plain([...control.querySelectorAll('b, small:not(.muted)')].map((part) => part.textContent).join(' '));
   if (name === face) return plain(control.querySelector('b').textContent);
   return name.startsWith(`${face}: `) ? name.slice(face.length + 2) : name;
@@ -63,9 +66,7 @@ export const stamps = (): readonly string[] =>
     .map(nameOf);
 /** The names of the letters on the board. */
 export const letters = (): readonly string[] =>
-  [...document.querySelectorAll('.seat .face')]
-    .map((card) => nameOf(card.querySelector('.hidden') ?? card))
-    .filter((name) => /, from /.test(name));
+  [...document.querySelectorAll('.seat .face')].map((card) => nameOf(card)).filter((name) => /, from /.test(name));
 /** The letters beside a laptop's board, as a screen reader hears them. */
 export const correspondence = (): readonly string[] =>
   [...document.querySelectorAll('.correspondence .writing')].map(({ textContent }) => plain(textContent));

@@ -5,7 +5,7 @@ import { expect } from '../fixtures.ts';
 import type { Person } from './person.ts';
 
 export async function ask(officer: Person, n: number): Promise<void> {
-  await officer.move(officer.stamp(new RegExp(`^Ask (again )?with #${n}$`)));
+  await officer.move(officer.stamp(new RegExp(`^Ask (again )?with #${n}\\b`)));
 }
 
 /** Waits until a majority of three armies has said yes in this round. */

@@ -243,7 +243,7 @@
   @media (max-width: 36rem), (max-height: 500px) {
     /* Below 360 px, five columns need smaller letters. */
     :global(.rounds.many) :is(b, .brief) {
-      font-size: min(var(--text-1), 3.62vw);
+      font-size: min(var(--text-1), 3.45vw);
     }
     :global(.rounds.many) b {
       font-weight: 400;

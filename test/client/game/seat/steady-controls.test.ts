@@ -45,7 +45,7 @@ function meaningOf(control) {
   if (control.dataset.move === 'wait') return 'Wait';
   const name =
     control.dataset.fort ??
-    (control.hasAttribute('aria-label') ? nameOf(control) : (control.querySelector('b') ?? control).textContent);
+    (control.matches('[aria-label], .face') ? nameOf(control) : (control.querySelector('b') ?? control).textContent);
   if (control.dataset.fort || control.closest('.queues')) return name;
   const fort = document.querySelector('[data-fort][aria-pressed=true]')?.dataset.fort;
   // A token names what it writes, and no stamp answers an announcement.
