@@ -5,7 +5,8 @@ import { CLAIM } from '#server/lms/names.ts';
 import { removeRegistration } from '#server/lms/platforms.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { rosterStream } from '#shared/host/base/stream-names.ts';
-import { instructorAt } from '../../support/live-class.ts';
+import { instructorAt, LiveStudent } from '../../support/live-class.ts';
+import { startServer } from '../../support/live-server.ts';
 import { ADA, BOB, connectedClass, RAVI, registeredClass, TOVE } from '../../support/lms-class.ts';
 import { person } from '../../support/stand-in-lms.ts';
 import { accepted, entry } from '../../support/term-class.ts';
@@ -82,6 +83,19 @@ test('a proof opens nothing once it is altered, is an hour old, or its platform 
   const fresh = await launch(ADA);
   await removeRegistration(term.store, 'LMS234');
   expect(await enter(fresh.proof)).toBe('unknown-lms');
+});
+
+test('a launch that one server begins is finished by another, once, and its proof works at both', async () => {
+  const { term, code, ask, posted } = await connectedClass();
+  const server = await startServer({ store: term.store, shared: true, wallTime: () => term.now });
+  const other = new LiveStudent(server.origin, 'other');
+  const request = await posted(ADA);
+  const { proof } = accepted(await other.request('finishLaunch', request));
+  expect((await ask('finishLaunch', request)).code).toBe('stale-launch');
+  const { token } = accepted(await other.request('enterCourse', { code, proof }));
+  expect(accepted(await ask('enterCourse', { code, proof })).token).toBe(token);
+  other.close();
+  await server.close();
 });
 
 describe('a course and its class', () => {
