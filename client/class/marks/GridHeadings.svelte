@@ -84,6 +84,9 @@
     border-bottom: 1px solid var(--line);
     color: var(--ink);
   }
+  .spreads > :last-child :global(.counted) {
+    margin-inline-end: 0;
+  }
   .spreads > th {
     color: var(--ink-2);
     overflow-wrap: anywhere;

@@ -225,7 +225,6 @@
   .rounds {
     --focus: var(--on-valley);
     /* Paper and gold keep their colours on the valley, which is dark in both themes. */
-    --on-gold: #241d14;
     --fault: #a3101b;
     --fault-soft: #f8dcd5;
     position: relative;
