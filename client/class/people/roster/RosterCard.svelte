@@ -139,6 +139,12 @@
   }
 </script>
 
+{#snippet tickList()}
+  {#if remembered !== null && isCompared && people.length > 0}
+    <RosterPeople {people} ontick={(key, on) => choose({ ticks: new Map([...choices.ticks, [key, on]]) })} />
+  {/if}
+{/snippet}
+
 <div>
   {#if view.roster.length > 0 && course === undefined}
     <h3 class="heading-4">
@@ -179,9 +185,8 @@
         {#if byName || roster.doubts.some(({ what }) => what === 'namesake')}
           <TickBox label={m.roster_by_name()} bind:checked={byName} />
         {/if}
-      {/if}
-      {#if remembered !== null && isCompared && people.length > 0}
-        <RosterPeople {people} ontick={(key, on) => choose({ ticks: new Map([...choices.ticks, [key, on]]) })} />
+      {:else}
+        {@render tickList()}
       {/if}
     </div>
     <div class="stack-3 one-column">
@@ -195,6 +200,7 @@
           onchange={(checked: boolean) => (leavesOut = new Map([...leavesOut, [status, checked]]))}
         />
       {/each}
+      {#if course === undefined}{@render tickList()}{/if}
       {#if questions.length > 0}
         <IdentityQuestions
           {questions}

@@ -87,7 +87,7 @@
             onfocus={() => (focused = row.key)}
             onkeydown={(event) => onkeydown(event, i)}
           />
-          <span><bdi translate="no">{row.text}</bdi> <bdi class="small muted">{row.detail}</bdi></span>
+          <span><bdi class="name" translate="no">{row.text}</bdi> <bdi class="small muted">{row.detail}</bdi></span>
         </label>
       {:else}
         <p class="small muted" role="status">{m.roster_list_nobody()}</p>
@@ -111,6 +111,9 @@
   }
   label > span {
     min-width: 0;
+  }
+  .name {
+    margin-inline-end: var(--s-1);
   }
   @media (pointer: fine) {
     label {

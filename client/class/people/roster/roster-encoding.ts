@@ -88,28 +88,30 @@ const LONGEST_SAMPLE = 60;
 
 /**
  * The cells that aren't plain ASCII, with a character for each byte. Names come first, because unlike groups and departments
- * they differ from row to row, and a column is taken from its end, away from the heading.
+ * they differ from row to row, and the first line comes last, because it may have the headings.
  */
 function cellsIn(bytes: Uint8Array): readonly string[] {
   const lines = Array.from(bytes, (byte) => String.fromCharCode(byte))
     .join('')
     .split(/[\r\n]+/);
   const columns: Set<string>[] = [];
-  const words: string[] = [];
+  const rest: string[] = [];
   // No older encoding uses the bytes of these separators within a character, except for ISO-2022-JP after its escape.
-  for (const line of lines.toReversed())
+  for (const [number, line] of [...lines.entries()].toReversed())
     for (const [i, cell] of (line.includes('\x1B') ? [line] : line.split(/[\t,;<>]/)).entries()) {
       if (/^[ -~]*$/.test(cell)) continue;
-      if (cell.length <= LONGEST_SAMPLE) (columns[i] ??= new Set()).add(cell.replaceAll(/^[ "]+|[ "]+$/g, ''));
-      else for (const word of cell.split(' ')) if (/[^ -~]/.test(word)) words.push(word);
+      const text = cell.replaceAll(/^[ "]+|[ "]+$/g, '');
+      if (text.length > LONGEST_SAMPLE) rest.push(...text.split(' ').filter((word) => /[^ -~]/.test(word)));
+      else if (number === 0) rest.push(text);
+      else (columns[i] ??= new Set()).add(text);
     }
   const varied = columns.filter(Boolean).sort((a, b) => b.size - a.size);
-  return [...new Set([...varied.flatMap((column) => [...column]), ...words])];
+  return [...new Set([...varied.flatMap((column) => [...column]), ...rest])];
 }
 
 const FEWEST_SAMPLES = 3;
 
-/** Takes the first cells, and then each one that tells apart two readings which have looked the same so far. */
+/** Takes the first cells, and then each one that tells apart two readings which have looked the same so far. Those are shown first. */
 function withSamples(encodings: readonly Encoding[], cells: readonly string[]): readonly Reading[] {
   const variety = (all: readonly Reading[]): number => new Set(all.map(({ samples }) => samples.join('\n'))).size;
   let readings: readonly Reading[] = encodings.map((encoding) => ({ encoding, samples: [] }));
@@ -118,7 +120,7 @@ function withSamples(encodings: readonly Encoding[], cells: readonly string[]): 
     const bytes = Uint8Array.from(cell, (character) => character.charCodeAt(0));
     const next = readings.map(({ encoding, samples }) => ({
       encoding,
-      samples: [...samples, decodeText(bytes, encoding)],
+      samples: samples.toSpliced(i < FEWEST_SAMPLES ? i : 0, 0, decodeText(bytes, encoding)),
     }));
     if (i < FEWEST_SAMPLES || variety(next) > variety(readings)) readings = next;
   }

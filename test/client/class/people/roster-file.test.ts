@@ -211,7 +211,7 @@ describe('text', () => {
     const samples = readings.map((one) => one.samples.join());
     expect(new Set(samples).size).toBe(samples.length);
     for (const name of ['Søren', 'Sřren'])
-      expect(samples).toContainEqual(expect.stringMatching(`^René Roy,José Paz,Zoë Moss,.*${name} Dahl`));
+      expect(samples).toContainEqual(expect.stringMatching(`${name} Dahl.*,René Roy,José Paz,Zoë Moss$`));
   });
 });
 
