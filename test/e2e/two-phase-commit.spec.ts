@@ -117,7 +117,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   // A raid ends by itself after a while, unless the game is paused.
   await page.locator('[data-seat=P1]').getByRole('button', { name: /^Raid/ }).click();
   await host.button('Pause').click();
-  await expect(page.getByText(/^End raid · \d+ s$/)).toBeVisible();
+  await expect(page.getByRole('button', { name: /^End raid on Olga \d+ s$/ })).toBeVisible();
   await expect(page.getByText('Outcome so far: Blocked')).toBeVisible();
   await expect(officer.page.getByRole('group', { name: 'Your notebook', exact: true })).toContainText('committed');
   await expect(officer.prompt).toContainText('The red army has raided your camp');
