@@ -42,7 +42,7 @@ export async function marksFiles(page: ExportCode, { request, desk }: Dashboard)
   for (const gradeBy of ['understanding', 'participation'] as const)
     files[gradeBy] = page.gradeFile({ ...gradebook, gradeBy }, { format: 'spreadsheet', code, columns }).text;
   for (const format of ['moodle', 'canvas'] as const)
-    files[format] = page.gradeFile(gradebook, { format, code, columns: counted }).text;
+    files[format] = page.gradeFile(gradebook, { format, code, columns: counted, keepsBonus: true }).text;
   for (const column of gradebook.columns) {
     // An uploaded column has no breakdown.
     if ('uploaded' in column) continue;

@@ -105,9 +105,11 @@ function gradeItems(
   return withAverage ? [...items, average] : items;
 }
 
-/** Such as a teacher from a list of participants, who has opened the class but would only have zeros. */
-function isGoneWithoutWork({ dropped, damaged, marks, conflicts }: GradebookRow): boolean {
-  return dropped === true && !damaged && conflicts === undefined && marks.every((one) => one === null);
+/** Such as a teacher from a list of participants. The 0 that an upload of marks gave somebody who never came is no work either. */
+function isGoneWithoutWork({ dropped, damaged, marks, conflicts, aliases }: GradebookRow): boolean {
+  const isWork = (mark: GradebookRow['marks'][number]): boolean =>
+    mark !== null && (aliases.length > 0 || MARK_KINDS.some((kind) => mark[kind] > 0));
+  return dropped === true && !damaged && conflicts === undefined && !marks.some(isWork);
 }
 
 /** Rows keep the roster's order, so that a column can be pasted beside the instructor's own list. */

@@ -572,9 +572,9 @@ describe('the export dialog', () => {
     await open({ ...TERM, rows: TERM.rows.map((one) => ({ ...one, marks: one.marks.with(0, pair(110, 110)) })) });
     await press('Export grades');
     await tick('Moodle');
-    expect((await download())[1]).toContain('\n0012,100,');
+    expect((await download())[1]).toContain('\n0014,100,');
     await tick('Keep marks above 100');
-    expect((await download())[1]).toContain('\n0012,110,');
+    expect((await download())[1]).toContain('\n0014,110,');
   });
 
   test.each(['Moodle', 'Canvas'])(

@@ -78,11 +78,12 @@ describe('unticking', () => {
     await term.assign();
     await term.homework(1, { name: 'Bo Lee' }, [true, true, true]);
     await term.attend('Tess Teacher');
-    await upload(PARTICIPANTS, { mode, ticks: { 'Bo Lee': false, 'Tess Teacher': false } });
-    expect(await names()).toEqual(['Ada Moss', 'Cy Ng']);
+    await term.uploads({ type: 'add', title: 'Lab', marks: [{ record: await term.recordOf('Cy Ng'), mark: 0 }] });
+    await upload(PARTICIPANTS, { mode, ticks: { 'Bo Lee': false, 'Cy Ng': false, 'Tess Teacher': false } });
+    expect(await names()).toEqual(['Ada Moss']);
     const { text } = gradeFile(await term.book(), { format: 'spreadsheet', code: 'K7', columns: [] });
     expect(text).toMatch(/Bo Lee,,,,100/);
-    expect(text).not.toMatch(/Tess/);
+    expect(text).not.toMatch(/Tess|Cy/);
   });
 
   test('works for somebody who is on the roster but not in the list that is added', async () => {
