@@ -65,7 +65,8 @@ const test = base.extend<{ line: Line; classLink: string }>({
   },
 });
 
-const documentsOf = ({ asked }: Line) => asked.filter((path) => !/^\/(assets|socket\.io|keyring|page\.html|icon)/.test(path));
+const documentsOf = ({ asked }: Line) =>
+  asked.filter((path) => !/^\/(assets|socket\.io|keyring|page\.html|icon)/.test(path));
 const nameField = (page: Page) => page.locator('input#name');
 
 for (const how of ['cut', 'stall'] as const) {

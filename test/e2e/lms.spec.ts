@@ -11,7 +11,7 @@ import { readyAt } from '../support/server-process.ts';
 import { person, StandInLms } from '../support/stand-in-lms.ts';
 import { expect, test as watched } from './fixtures.ts';
 import { lookAround, LOOKS } from './support/look.ts';
-import { picture } from './support/pictures.ts';
+import { picture } from './support/picture.ts';
 
 const [TOVE, RAVI, ADA, BOB, CY] = ['3', '4', '11', '12', '13'];
 

@@ -4,8 +4,30 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { m } from '#messages';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { refused } from '#shared/wire/refusal.ts';
-import { canTap, control, heard, notebook, page, prompt, round, settled, stamps, tap, warning, writeFreely } from '../../../support/desk.ts';
-import { accept, chosen, crossing, GENERALS, paxos, prepare, promised, proposedTo } from '../../../support/seated-game.ts';
+import {
+  canTap,
+  control,
+  heard,
+  notebook,
+  page,
+  prompt,
+  round,
+  settled,
+  stamps,
+  tap,
+  warning,
+  writeFreely,
+} from '../../../support/desk.ts';
+import {
+  accept,
+  chosen,
+  crossing,
+  GENERALS,
+  paxos,
+  prepare,
+  promised,
+  proposedTo,
+} from '../../../support/seated-game.ts';
 
 afterEach(() => {
   cleanup();
