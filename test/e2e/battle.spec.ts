@@ -53,7 +53,7 @@ test('two people go from the home page to a verdict, and the guest replays it fr
     await picture('battle', bo.page);
     await promise(bo, 4, [2, '06:00']);
     await read(ann, 4, 'promised');
-    await ann.press(ann.button(/^Suppose that general \d accepted #2/));
+    await ann.press(ann.button(/Suppose that general \d accepted #2/));
     await expect(ann.round(2)).toContainText('Then 06:00 is already chosen');
     await picture('battle', ann.page);
     await propose(ann, 4, '06:00');

@@ -89,7 +89,7 @@ test('a teacher connects a course, its people come in by its link, and the marks
   await test.step('a student is in the class without typing, and the link takes the teacher to the dashboard', async () => {
     const ada = await launch(ADA);
     await expect(ada).toHaveURL(`${origin}/paxos/class/${code}`);
-    await expect(ada.getByText('Ada Byron').first()).toBeVisible();
+    await expect(ada.getByText('Ada Byron').filter({ visible: true }).first()).toBeVisible();
     const elsewhere = await launch(TOVE);
     await expect(elsewhere.getByRole('tab', { name: 'Settings' })).toBeVisible();
     for (const page of [ada, elsewhere]) await page.context().close();

@@ -73,7 +73,7 @@ test('the ending and its replay name the players, and a shared link doesn’t @c
   const friend = await new LivePlayer(baseURL, 'ms wu').join(await host.createRoom());
   await friend.sit('A1');
   await host.button('Start the battle').click();
-  await host.move(host.stamp('Ask with #1'));
+  await host.move(host.stamp(/^Ask with/));
   await endBattle(page);
   const camp = (on: Page) => on.locator(':is(.dawn, .desk) [data-seat=A1] :is(.name b, .one-line)');
   await expect(camp(page)).toHaveText('ms wu', { useInnerText: true });

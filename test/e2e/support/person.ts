@@ -76,7 +76,7 @@ export class Person {
 
   /** The pinned letters with these words, on a board without a table. */
   cards(words: string | RegExp): Locator {
-    return this.page.locator('.seat .field .face').filter({ has: this.page.locator('.hidden', { hasText: words }) });
+    return this.page.locator('.seat .field p.face').filter({ has: this.page.locator('.hidden', { hasText: words }) });
   }
 
   async press(control: Locator): Promise<void> {
