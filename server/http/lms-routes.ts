@@ -53,7 +53,7 @@ export function lmsRoutes({ lms, base, policy, html }: LmsRoutesOptions): Router
 
   // A frame may have no storage, and the app's pages can't be framed. So it only offers a window, which runs the whole login.
   const login: RequestHandler = (request, response) => {
-    const launch = `${base}${TOOL_PATH.launch}?${fieldsOf(request, LOGIN_FIELDS)}`;
+    const launch = `${base}${TOOL_PATH.launch}?${fieldsOf(request, LOGIN_FIELDS).toString()}`;
     if (request.get('Sec-Fetch-Dest') === 'document') response.redirect(303, launch);
     else showInFrame(response, FRAME_PAGES.open(launch));
   };

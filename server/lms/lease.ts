@@ -27,7 +27,9 @@ export async function takeLease({ store, wallTime, limits, shared }: LmsDeps, co
   const renew = async (): Promise<void> => {
     if (!lost.signal.aborted && !(await extend().catch(() => false))) lost.abort();
   };
-  const timer = setInterval(() => (renewing = renewing.then(renew)), limits.sendingLeaseMs / 3).unref();
+  const timer = setInterval(() => {
+    renewing = renewing.then(renew);
+  }, limits.sendingLeaseMs / 3).unref();
   return {
     lost: lost.signal,
     async release() {

@@ -13,7 +13,11 @@ import { expect, test as watched } from './fixtures.ts';
 import { lookAround, LOOKS } from './support/look.ts';
 import { picture } from './support/picture.ts';
 
-const [TOVE, RAVI, ADA, BOB, CY] = ['3', '4', '11', '12', '13'];
+const TOVE = '3';
+const RAVI = '4';
+const ADA = '11';
+const BOB = '12';
+const CY = '13';
 
 const test = watched.extend({
   site: async ({ page, tolerate }, use) => {
@@ -110,14 +114,20 @@ test('a teacher connects a course, its people come in by its link, and the marks
 
   const owner = new LiveInstructor(origin, 'owner');
   owner.code = code;
-  await owner.enterClass(await tove.evaluate((key) => localStorage.getItem(key), `desk/${code}`));
-  const marks = [70, 80].map((mark, i) => ({ record: `r${i + 1}`, mark }));
+  const stored = await tove.evaluate(() => Object.entries(localStorage));
+  const [, token] = stored.find(([key]) => key.endsWith(`desk/${code}`));
+  expect(await owner.enterClass(token)).toMatchObject({ ok: true });
+  const entered = await owner.request('records', {});
+  expect(entered).toMatchObject({ records: [{ name: 'Ada Byron' }, { name: 'Bob Lee' }] });
+  const ids = entered.records.map(({ record }) => record);
+  const marks = [70, 80].map((mark, i) => ({ record: ids[i], mark }));
   const { column } = await owner.request('uploads', { command: { type: 'add', title: 'Lab', marks } });
   const dialog = tove.getByRole('dialog');
 
   await test.step('the first week’s marks arrive', async () => {
     await tove.getByRole('tab', { name: 'Marks' }).click();
     await press(tove, 'Send grades');
+    await expect(dialog).toContainText(': Lab');
     await press(tove, 'Send 2 marks');
     await expect(dialog.getByText('All 2 marks have arrived.')).toBeVisible();
     expect(Object.values(lms.gradebook())).toEqual([{ Ada: 70, Bob: 80 }]);
@@ -126,8 +136,8 @@ test('a teacher connects a course, its people come in by its link, and the marks
 
   await test.step('the second week has a changed mark, an excuse that is refused, and a new student who is waiting', async () => {
     for (const [record, adjustment] of [
-      ['r1', { understanding: 75 }],
-      ['r2', { excused: true }],
+      [ids[0], { understanding: 75 }],
+      [ids[1], { excused: true }],
     ])
       await owner.request('records', { command: { type: 'adjust', record, columns: [column], adjustment } });
     lms.people[CY] = person('Cy', 'Oz');

@@ -7,7 +7,11 @@ import { eventually } from './eventually.ts';
 import { person, StandInLms } from './stand-in-lms.ts';
 import { accepted, DAY, TermClass } from './term-class.ts';
 
-export const [TOVE, ADA, BOB, CY, RAVI] = ['3', '11', '12', '13', '4'];
+export const TOVE = '3';
+export const RAVI = '4';
+export const ADA = '11';
+export const BOB = '12';
+export const CY = '13';
 export const LMS_LIMITS = { requestsAtOnce: 1e6, roomsPerConnection: 1e6, lmsPauseMs: 1, sendingLeaseMs: 150 };
 
 export async function unregisteredClass(store?: Store) {

@@ -5,6 +5,14 @@ import express from 'express';
 import { createLocalJWKSet, exportJWK, jwtVerify, SignJWT } from 'jose';
 import { CLAIM, SCOPE } from '#server/lms/names.ts';
 
+interface Column {
+  id: string;
+  label: string;
+  grades: Record<string, { grade: number | null; second: number }>;
+  locked: string[];
+  scoreMaximum: number;
+}
+
 const KEYS = generateKeyPairSync('rsa', { modulusLength: 2048 });
 const MEMBERSHIP = 'http://purl.imsglobal.org/vocab/lis/v2/membership';
 const PAGE_SIZE = 3;
@@ -33,7 +41,7 @@ export class StandInLms {
   /** By `sub`. */
   people: Record<string, ReturnType<typeof person>> = {};
   /** Each has `grades` by `sub`, and the `locked` ones. */
-  columns = [];
+  columns: Column[] = [];
   /** What the tool has registered. */
   tool = null;
   /** Every request, as its method and path. */

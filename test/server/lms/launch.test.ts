@@ -50,7 +50,8 @@ describe('a launch that isn’t genuine gets no proof', () => {
 
   test('one that another browser finishes, which doesn’t spend it', async () => {
     const { ask, posted } = await registeredClass();
-    const [own, other] = [await posted(ADA), await posted(BOB)];
+    const own = await posted(ADA);
+    const other = await posted(BOB);
     for (const stolen of [
       { ...own, flow: other.flow },
       { ...other, idToken: own.idToken },
@@ -61,7 +62,8 @@ describe('a launch that isn’t genuine gets no proof', () => {
 
   test('one that is replayed, at once or after a restart, or has expired', async () => {
     const { term, ask, posted } = await registeredClass();
-    const [used, late] = [await posted(ADA), await posted(ADA)];
+    const used = await posted(ADA);
+    const late = await posted(ADA);
     const answers = await Promise.all([1, 2].map(() => ask('finishLaunch', used)));
     expect(answers.filter(({ ok }) => ok)).toHaveLength(1);
     await term.restart();
@@ -140,7 +142,8 @@ describe('a course and its class', () => {
 describe('teachers', () => {
   test('the owner gets a random token for each browser, until their link is replaced', async () => {
     const { term, enter, connect } = await connectedClass();
-    const [first, second] = [accepted(await enter(TOVE)).token, accepted(await enter(TOVE)).token];
+    const first = accepted(await enter(TOVE)).token;
+    const second = accepted(await enter(TOVE)).token;
     expect([first === second, accepted(await enter(TOVE, { token: first })).token]).toEqual([false, first]);
     expect(accepted(await term.phone.enterClass(term.code, second)).class).toMatchObject({ role: 'instructor' });
     term.reconnectPhone();

@@ -73,5 +73,5 @@ test('a login in a frame only offers a window, and one in a window goes straight
   const framed = await login('iframe');
   expect(framed.headers.get('Content-Security-Policy')).not.toContain('frame-ancestors');
   expect(await framed.text()).toContain('login_hint=%22%3E%3Cscript%3E" target="_blank"');
-  expect((await login('document')).headers.get('Location')).toBe(`/lti/launch?${body}`);
+  expect((await login('document')).headers.get('Location')).toBe(`/lti/launch?${body.toString()}`);
 });
