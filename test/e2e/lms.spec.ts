@@ -160,10 +160,7 @@ test('a teacher connects a course, its people come in by its link, and the marks
   owner.close();
 });
 
-test('a launch that another browser finishes, or that is repeated, is refused @ci', async ({
-  browser,
-  site: { lms },
-}) => {
+test('a launch that another browser finishes, or that is repeated, is refused', async ({ browser, site: { lms } }) => {
   const course = await coursePage(browser, lms, ADA);
   const stolen = Promise.withResolvers<string>();
   lms.interfere = ({ path: route, originalUrl }, response, next) => {

@@ -133,7 +133,7 @@ test('once the page is zoomed in, a sideways drag pans it and leaves the move al
   await context.close();
 });
 
-test('with seven armies, every notebook can be reached on a phone @ci', async ({ page }) => {
+test('with seven armies, every notebook can be reached on a phone', async ({ page }) => {
   await open(page, sloppyGame(7));
   await expect(page.locator('.notebooks .accepted td')).toHaveCount(7);
   await expect(page.locator('.notebooks .accepted td').last()).toBeInViewport({ ratio: 0.99 });

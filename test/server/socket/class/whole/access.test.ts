@@ -87,10 +87,13 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       markHistory: { record, column },
       'records let-in': { students: [student] },
     },
-    mark: {
+    // These name no student, and cover only those whom the sender teaches.
+    send: {
       previewGrades: { again: false },
       sendGrades: { again: false, seen: '' },
       sentGrades: {},
+    },
+    mark: {
       'uploads add': { title: 'Lab', marks: [{ record, mark: 50 }] },
       'uploads update': { column: 'upload_1', marks: [{ record, mark: 60 }] },
       'records approve': { who: student },
@@ -232,14 +235,14 @@ const MEETING = ['class', 'room', 'read', 'readGame', 'run'];
 const ASSISTANT = [...MEETING, 'readStudent', 'runStudent'];
 
 test.each([
-  { who: 'the owner', may: [...ASSISTANT, 'mark', 'manage', 'own'], token: ({ owner }) => owner.token },
-  { who: 'a co-instructor', role: 'co-instructor', may: [...ASSISTANT, 'mark', 'manage'] },
-  { who: 'an assistant who may mark', role: 'marker', may: [...ASSISTANT, 'mark'] },
+  { who: 'the owner', may: [...ASSISTANT, 'send', 'mark', 'manage', 'own'], token: ({ owner }) => owner.token },
+  { who: 'a co-instructor', role: 'co-instructor', may: [...ASSISTANT, 'send', 'mark', 'manage'] },
+  { who: 'an assistant who may mark', role: 'marker', may: [...ASSISTANT, 'send', 'mark'] },
   { who: 'an assistant', role: 'assistant', may: ASSISTANT },
   { who: 'an assistant, in their section', role: 'assistant', sections: ['Mon'], may: ASSISTANT },
-  { who: 'a marker, in their section', role: 'marker', sections: ['Mon'], may: [...ASSISTANT, 'mark'] },
-  { who: 'a marker, about a visitor', role: 'marker', sections: ['Mon'], n: 2, may: MEETING },
-  { who: 'a marker of another section', role: 'marker', sections: ['Wed'], may: ['class', 'read'] },
+  { who: 'a marker, in their section', role: 'marker', sections: ['Mon'], may: [...ASSISTANT, 'send', 'mark'] },
+  { who: 'a marker, about a visitor', role: 'marker', sections: ['Mon'], n: 2, may: [...MEETING, 'send'] },
+  { who: 'a marker of another section', role: 'marker', sections: ['Wed'], may: ['class', 'read', 'send'] },
   {
     who: 'a demoted co-instructor',
     role: 'co-instructor',
