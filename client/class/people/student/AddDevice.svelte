@@ -40,12 +40,12 @@
     if (offer?.ok !== true || status !== 'open') return undefined;
     const request = { code: credential.code, token: credential.token, pin: offer.pin };
     let isCurrent = true;
-    let timer = setTimeout(poll, POLL_MS);
+    let timer = setTimeout(() => void poll(), POLL_MS);
     async function poll(): Promise<void> {
       const reply = await sharedRequester(request.code)('pinStatus', request);
       if (!isCurrent) return;
       if (reply.ok) status = reply.status;
-      timer = setTimeout(poll, POLL_MS);
+      timer = setTimeout(() => void poll(), POLL_MS);
     }
     return () => {
       isCurrent = false;

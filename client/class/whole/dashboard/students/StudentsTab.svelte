@@ -14,12 +14,8 @@
 
   const uid = $props.id();
   const mayEdit = $derived(model.may('co-instructor'));
-  let page = $state<EnrolmentPage | null>(null);
-
   // A notice above the tab may ask for some students while another page covers the table.
-  $effect.pre(() => {
-    page = mayEdit && address.filter === ROSTER_QUERY.show ? 'roster' : null;
-  });
+  let page = $derived<EnrolmentPage | null>(mayEdit && address.filter === ROSTER_QUERY.show ? 'roster' : null);
 
   async function showTable(): Promise<void> {
     if (address.filter === ROSTER_QUERY.show) address.showStudents();
