@@ -13,6 +13,7 @@ import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
 import { hashToken, newToken } from '../system/random-ids.ts';
+import { dateOf } from '../system/system-clock.ts';
 import type { LmsDeps } from './deps.ts';
 import { CLAIM, TOOL_PATH } from './names.ts';
 import { entryOf, optionalText, PERSON_FIELDS, personOf, roleAmong, subSchema } from './people.ts';
@@ -120,7 +121,7 @@ export class Launches {
       requiredClaims: ['exp'],
       maxTokenAge: MAX_AGE_S,
       clockTolerance: CLOCK_TOLERANCE_S,
-      currentDate: new Date(this.#deps.wallTime()),
+      currentDate: dateOf(this.#deps.wallTime()),
     });
     const parsed = v.safeParse(LAUNCH, payload);
     const fault = parsed.success ? faultIn(parsed.output, platform, nonce) : v.getDotPath(parsed.issues[0]);

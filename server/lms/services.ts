@@ -6,6 +6,7 @@ import type { ColumnId } from '#shared/class/base/columns.ts';
 import type { Course } from '#shared/class/lms/course.ts';
 import type { Score } from '#shared/class/lms/scores.ts';
 import type { RosterEntry } from '#shared/class/people/roster/roster.ts';
+import { dateOf } from '../system/system-clock.ts';
 import type { LmsDeps } from './deps.ts';
 import { SCOPE } from './names.ts';
 import { entryOf, optionalText, PERSON_FIELDS, roleAmong, subSchema } from './people.ts';
@@ -116,7 +117,7 @@ export class CourseServices {
             scoreGiven: score,
             scoreMaximum: FULL_MARKS,
           };
-    const timestamp = new Date(this.#deps.wallTime()).toISOString();
+    const timestamp = dateOf(this.#deps.wallTime()).toISOString();
     await this.#call(below(url, 'scores').href, SCOPE.scores, TYPE.score, { userId: sub, timestamp, ...progress });
   }
 

@@ -27,6 +27,11 @@ export function wallDate(): string {
   return new Date(wallTime()).toLocaleString('sv');
 }
 
+/** For libraries and protocols that take a date. */
+export function dateOf(at: number): Date {
+  return new Date(at);
+}
+
 /** A stored time for people, to the minute and in UTC: `2026-01-31 23:59`. */
 export function utcMinute(at: number): string {
   return new Date(at).toISOString().slice(0, 16).replace('T', ' ');

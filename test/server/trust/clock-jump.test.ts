@@ -33,6 +33,7 @@ test('only ages and file dates depend on the wall clock, and no decision does', 
   const readers = files.filter((file) => /\bwall(Time|Date)\b.* from '.*system-clock/.test(codeOf(file)));
   expect(readers.map((file) => path.relative(ROOT, file)).sort()).toEqual([
     'server/application.ts',
+    'server/commands/lms.ts',
     'server/commands/server-data.ts',
     'server/main.ts',
     'server/store/backup.ts',

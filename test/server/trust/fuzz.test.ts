@@ -182,14 +182,16 @@ function isWellFormed(json: string, by: string): boolean {
   if (json.includes('"mark":1.5') || json.includes('"seen":1.5')) return true;
   // A prepared meeting goes by an id.
   if (json === '{"meeting":"NaN"}' || /"(set-dates|move-assignment)".*"meeting":"NaN"/.test(json)) return true;
-  // Only campus sign-in itself can read these, and they may be long.
-  if (by.startsWith('"') && ['flow', 'response', 'proof'].some((field) => json.includes(`"${field}":${by}`)))
+  // Only campus sign-in or a launch can read these, and they may be long.
+  if (by.startsWith('"') && ['flow', 'response', 'proof', 'idToken'].some((field) => json.includes(`"${field}":${by}`)))
     return true;
   const anyText = ['"NaN"', '"\\u0000"'].includes(by);
   const fields = ['name', 'session', 're', 'letter', 'passphrase', 'password', 'title', 'option', 'question'].map(
     (field) => `"${field}":`,
   );
   fields.push('"section":', '"text":', '"evidence":[', '"sessions":[', '"names":[', '"moves":[');
+  fields.push('"issuer":', '"loginHint":', '"state":');
+  if (json.includes('"again":')) fields.push('"seen":');
   if (json.includes('"fresh":')) fields.push('"to":');
   // On a roster an id is any text; that of a command is not.
   if (json.includes('"email":')) fields.push('"id":', '"email":', '"username":');

@@ -19,7 +19,7 @@ const DASHBOARD = `
   role you otherSection team code name meetings planEdits meeting recess absent locked rehearsal settings
   marching students flagged lockedOut rooms unreadable damaged played lessons assignments drafts warmUp ticket sealed counting countables battles
   marking keeping warnings discussion highlight agenda roster records sections sittings linksOnly rosterOnly
-  recoverable waitingAccounts lan stalled asks revisit sheets`;
+  recoverable course waitingAccounts lan stalled asks revisit sheets`;
 
 test('every field of ClassState is on the list reviewed for ending a sitting and deleting a student', () => {
   expect(fieldsOf('shared/class/whole/types.ts', 'ClassState')).toEqual(sorted(STATE));
