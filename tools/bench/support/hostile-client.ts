@@ -38,6 +38,9 @@ function recordOf(bytes: number): string {
 /** The pause after a rate limit. A client that does not wait is disconnected and causes less load. */
 const TOLD_TO_WAIT_MS = 50;
 
+/** On a server without a sign-in provider or an LMS, these refusals are all that their requests can achieve. */
+const NOT_SET_UP = ['no-sign-in', 'unknown-lms', 'bad-launch', 'stale-launch', 'no-course'];
+
 interface Answer {
   readonly ok: boolean;
   readonly code: string;
@@ -266,8 +269,7 @@ export class HostileClient {
   async ask(socket: SocketIoClient, name: RequestName, payload: object): Promise<Answer> {
     if (!this.#isOn) throw new Error('It is over.');
     const answer = JSON.parse(await socket.ask(name, payload)) as Answer;
-    // Without a provider, that refusal is all that a request for sign-in can achieve.
-    if (answer.ok || answer.code === 'no-sign-in') this.served.add(name);
+    if (answer.ok || NOT_SET_UP.includes(answer.code)) this.served.add(name);
     if (answer.code !== 'too-fast') return answer;
     await wait(TOLD_TO_WAIT_MS);
     return this.ask(socket, name, payload);
