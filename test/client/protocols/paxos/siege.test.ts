@@ -32,7 +32,8 @@ test('the page that introduces Paxos opens with only a board and three short rul
 });
 
 test('“Attack this plan” starts from the position that the introduction shows', async () => {
-  const cards = () => [...document.querySelectorAll('[data-seat] .lines, .envelope')].map((one) => one.textContent);
+  const cards = () =>
+    [...document.querySelectorAll('[data-seat] .lines, .envelope :is(b, small, i)')].map((one) => one.textContent);
   open();
   const revealed = cards();
   expect(textOf('.lines .chosen')).toBe('#2 07:00');
