@@ -119,7 +119,7 @@ test('any letter offers what-if questions, and a second change shows “More mov
   await pressButton(/^What if.*hadn’t reached general 3/);
   const title = await screen.findByRole('heading', { name: /hadn’t reached general 3\?$/ });
   expect(title.nextElementSibling.textContent).toBe('Consensus reached: 07:00. The game as played ended the same way.');
-  await pressButton(/^Officer 1 asks every general to promise #3/);
+  await pressButton(/^Officer 1 asks for promises: Officer 1 asks every general to promise #3/);
   await pressButton(/^prepare #3 from officer 1.*general 2/);
   await pressButton(/^What if.*hadn’t reached general 2/);
   await screen.findByText(/More moves were changed/);
