@@ -113,7 +113,7 @@ describe.each([
 
   test('has the same headline and count in the library', async () => {
     const game = finished(name);
-    const text = await libraryCard(recordEntry('game', game.text, game, SOURCE), game.summary.headline.words);
+    const text = await libraryCard(recordEntry(name, game.text, game, SOURCE), game.summary.headline.words);
     expect(countIn(text)).toBe(mistakes);
   });
 });
