@@ -54,6 +54,7 @@ describe('a launch that isn’t genuine gets no proof', () => {
     const other = await posted(BOB);
     for (const stolen of [
       { ...own, flow: other.flow },
+      { ...own, state: other.state },
       { ...other, idToken: own.idToken },
     ])
       expect((await ask('finishLaunch', stolen)).code).toBe('bad-launch');
