@@ -21,7 +21,7 @@ import type { Authorship } from '#shared/class/people/team.ts';
 import type { TeacherId } from '#shared/class/base/people.ts';
 import type { DesignChecks } from '../judge/design-checks.ts';
 import type { Peer } from '../system/client-address.ts';
-import type { checkAccess } from './access.ts';
+import { checkAccess } from './access.ts';
 
 /** Rate limit costs. A request costs more if it may read a whole game, or all names of a class. */
 const COSTS: Readonly<Record<string, number>> = {
@@ -70,7 +70,6 @@ export type Handlers = {
 /** The requests that a server knows. Each is validated, then checked for access, and then handled. */
 export interface Api {
   readonly schemas: RequestSchemas;
-  readonly checkAccess: typeof checkAccess;
   readonly handlers: Handlers;
 }
 
@@ -266,7 +265,7 @@ export class Caller implements SubscribingClient {
   }
 
   #handle<Name extends RequestName>(name: Name, payload: Requests[Name], respond: Acknowledge): void {
-    const result = this.deps.checkAccess(name, payload, this.#class) ?? this.deps.handlers[name](this, payload);
+    const result = checkAccess(name, payload, this.#class) ?? this.deps.handlers[name](this, payload);
     const serving =
       result instanceof Promise ? result.then((late) => sendResult(late, respond)) : sendResult(result, respond);
     serving?.catch((error: unknown) => {

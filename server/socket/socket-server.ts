@@ -8,7 +8,6 @@ import { BatchingServer } from './batching-websocket.ts';
 import { parser } from './packet-encoder.ts';
 import { ConnectionsByAddress, type EngineIoConnection } from './connections-per-address.ts';
 import { Caller, type CallerDeps } from './caller.ts';
-import { SAMPLE_BOT_VERSION, serveSampleBot } from './sample-bot.ts';
 
 export interface SocketsOptions extends CallerDeps {
   /** Further origins that pages may come from, where a proxy changes the host: "https://play.example.org". */
@@ -59,7 +58,7 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
   sockets.use((socket, next) => {
     const version: unknown = socket.handshake.auth['version'];
     const isSupported = typeof version === 'number' && version >= OLDEST_WIRE_VERSION && version <= options.wireVersion;
-    next(isSupported || version === SAMPLE_BOT_VERSION ? undefined : new Error('old-version'));
+    next(isSupported ? undefined : new Error('old-version'));
   });
   // Each connection brings an allowance of its own, so reconnecting again and again is a flood too.
   sockets.use((socket, next) => {
@@ -82,8 +81,7 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
     // A client that reconnects names its dead connection, often before the server notices. Only that client knows the id.
     const replaced: unknown = socket.handshake.auth['replaces'];
     if (typeof replaced === 'string') sockets.sockets.sockets.get(replaced)?.disconnect(true);
-    const isSampleBot = socket.handshake.auth['version'] === SAMPLE_BOT_VERSION;
-    const caller = isSampleBot ? serveSampleBot(socket, options) : new Caller(socket, options);
+    const caller = new Caller(socket, options);
     connections.attach(caller.throttle.address, socket.conn, caller);
   });
   return sockets;

@@ -7,8 +7,6 @@ import { isNamesake, sameName } from '../engine/room/names.ts';
 export type WireRefusal =
   /** The request does not match the schema of this wire version. `at` names the field. */
   | 'bad-request'
-  /** The sample bot of wire version 2 can't play the room's protocol, or send this request. */
-  | 'old-version'
   /** The claim was answered or replaced, or has expired. */
   | 'claim-over'
   /** The token that was sent with the code for adding a device is already another student's. */

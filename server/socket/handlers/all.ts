@@ -1,7 +1,6 @@
 import type { BaseProtocols } from '#shared/full-protocol.ts';
 import { ROOM_HANDLERS } from '#shared/host/requests/room-requests.ts';
 import { requestSchemas } from '#shared/wire/schemas.ts';
-import { checkAccess } from '../access.ts';
 import type { Api, Handlers } from '../caller.ts';
 import { ADMISSION_HANDLERS } from './admission.ts';
 import { HOMEWORK_HANDLERS } from './class/homework.ts';
@@ -39,5 +38,5 @@ export const HANDLERS: Handlers = {
 };
 
 export function createApi(protocols: BaseProtocols): Api {
-  return { schemas: requestSchemas(protocols), checkAccess, handlers: HANDLERS };
+  return { schemas: requestSchemas(protocols), handlers: HANDLERS };
 }
