@@ -27,7 +27,9 @@ import { allConcepts } from '../learning/questions/concepts.ts';
 const section = tidyLine(LONGEST_SECTION);
 const topic = v.nullable(tidyLine(LONGEST_TOPIC));
 const gamePoint = v.strictObject({ session: v.pipe(v.string(), v.maxLength(40)), seq: wholeNumber });
+/** Scheme 1 marks the work by the rules of release 0.7.0. */
 const scheme = v.exactOptional(v.picklist([1, MARKING_SCHEME]));
+/** The `digestOf` what the sender saw. */
 const replaces = v.exactOptional(v.pipe(v.string(), v.maxLength(16)));
 
 /** Not just digits, so that it can't be mistaken for a meeting's number in a URL. */
@@ -52,7 +54,9 @@ const correction = {
   type: v.literal('correct-key'),
   question: wholeNumber,
   key: shortId,
+  /** Answers that were right stay right. */
   keep: v.exactOptional(v.boolean()),
+  /** The ids of the right options as the sender saw them, beginning with the key. */
   seen: v.exactOptional(v.pipe(v.array(shortId), v.maxLength(20), v.readonly())),
 };
 
@@ -144,6 +148,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       steps: agendaSchema(protocols),
     }),
     v.strictObject({ type: v.literal('move-meeting'), meeting: meetingId, before: v.nullable(meetingId) }),
+    /** Exchanges a prepared meeting's agenda, protocol, topic and homework with the current one's, which must not have begun. */
     v.strictObject({ type: v.literal('swap-meeting'), meeting: meetingId, current: number, replaces }),
     v.strictObject({ type: v.literal('remove-meeting'), meeting: meetingId, replaces }),
     v.strictObject({
@@ -178,6 +183,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     v.strictObject({ type: v.literal('end-rehearsal') }),
     v.strictObject({ type: v.literal('keep'), days: v.nullable(v.picklist(KEEP_DAYS)) }),
     v.strictObject({ type: v.literal('seat'), all: v.boolean() }),
+    /** A student who is made a partner or a watcher isn't given a bot's seat. One who is left waiting sits out the battles. */
     v.strictObject({ type: v.literal('move'), student, place: v.nullable(place) }),
     v.strictObject({ type: v.literal('swap'), students: v.strictTuple([student, student]) }),
     v.strictObject({ type: v.picklist(['remove', 'dismiss']), student }),
@@ -216,10 +222,13 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     v.strictObject({ type: v.literal('drop-assignment'), assignment: number }),
     v.strictObject({ type: v.literal('save-draft'), homework: draft, replaces: v.exactOptional(number) }),
     v.strictObject({ type: v.literal('drop-draft'), draft: number }),
+    /** Adds all of the material or none. A class that is too large for one message goes in several parts, lessons first. */
     v.strictObject({
       type: v.literal('add-material'),
       material: materialSchema(protocols, moment),
+      /** The first meeting replaces meeting 1 of a new class, unless that has begun or has been edited. */
       first: v.exactOptional(v.boolean()),
+      /** The digest of the list of the meetings' topics. */
       seen: replaces,
     }),
     v.strictObject({
@@ -272,6 +281,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     v.strictObject({ type: v.literal('leave'), keep: v.exactOptional(v.literal(true)) }),
     v.strictObject({ type: v.literal('raise-hand'), on: v.boolean() }),
     ...workCommands,
+    /** An unfinished attempt at a warm-up. Any legal moves earn its participation. */
     v.strictObject({ type: v.literal('try'), ...puzzleMoves }),
     v.strictObject({
       type: v.literal('vote'),

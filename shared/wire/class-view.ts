@@ -138,6 +138,7 @@ export interface DeadlineView extends Pick<AssignmentHeading, 'until'> {
   readonly now: number;
 }
 
+/** Changes to it aren't pushed, so a page has to ask again. */
 export type AssignmentCard = AssignmentHeading &
   DeadlineView & {
     /** The request's token is a student's, or opens their worksheet or attempt. `open` and `until` are then their own. */
@@ -255,7 +256,10 @@ export interface RetentionDays {
 /** `name` is null once it is deleted. */
 export type ColleagueView = Omit<Colleague, 'link'> & { readonly name: string | null };
 
-/** The instructor's view. The instructor hosts every room, and enters each one separately with the same token. */
+/**
+ * The instructor's view. The instructor hosts every room, and enters each one separately with the same token. An assistant's view
+ * has only the students whom they may see, with their flags and games.
+ */
 export interface DashboardView {
   readonly role: 'instructor';
   /** The colleague whose view this is. Missing for the owner. */
@@ -283,6 +287,7 @@ export interface DashboardView {
   readonly settings: ClassSettings;
   /** The rooms are on the march, which limits the armies and has no seat for the red army. */
   readonly marching?: true;
+  /** Those who have come to the current meeting. A student on two unpaired devices has two items with one `record`. */
   readonly students: readonly StudentOfClass[];
   /** The cells with two tries, or with work in doubt, that nobody has looked at. */
   readonly flagged?: readonly FlaggedCell[];
@@ -382,11 +387,11 @@ export interface StudentView {
   readonly more: boolean;
   /** The agenda has a briefing before its next game. */
   readonly beforeBriefing?: true;
-  /** Null while the student waits. Its room is entered with the same token. */
+  /** Null while the student waits. Its room is entered with the same token, and again shortly if that fails with `moved`. */
   readonly place: SeatPlace | null;
   /** The room's number on the wall, counted from 1. Null while the student waits. */
   readonly roomNumber: number | null;
-  /** How many wait for a seat, this student included. */
+  /** How many wait for a seat, this student included. A change in this alone is sent late, and later in a larger class. */
   readonly waiting: number;
   /** Names of those on the same seat. */
   readonly partners: readonly string[];

@@ -1,4 +1,7 @@
-/** A presented debrief: everybody shares one cursor in a finished game. The cursor is not written to any log. */
+/**
+ * A presented debrief: everybody shares one cursor in a finished game. The cursor is not written to any log, so the presenter
+ * sends it again after a restart, and a follower sends its stance again whenever it enters.
+ */
 import type { Seat } from '../engine/game/seats.ts';
 
 export const PICTURE_MODES = ['board', 'diagram', 'both'] as const;

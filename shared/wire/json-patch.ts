@@ -1,6 +1,9 @@
-/** The difference between two JSON values. docs/reference/protocol-classes.md describes the format. */
+/** The difference between two JSON values. */
 
-/** A scalar replaces the value, an object patches some of its fields, and `[]` removes a field. */
+/**
+ * A scalar replaces the value, an object patches some of its fields, and `[]` removes a field. `set` replaces the value with an
+ * object or a list, and `list` joins its pieces into a new list.
+ */
 export type Patch =
   | string
   | number

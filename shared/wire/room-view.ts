@@ -215,7 +215,7 @@ export interface RoomView {
   /** The server's addresses in its network, without scheme and port. Only a host at the server itself gets them. */
   readonly lan: readonly string[] | null;
   readonly host: Member;
-  /** The host has been disconnected for so long that any member may take over. */
+  /** The host has been disconnected for so long that any member may take over. It is never true in a class. */
   readonly hostGone: boolean;
   /** Only for the host: a program couldn't play the protocol that the room is set to. */
   readonly turnedAway: boolean;

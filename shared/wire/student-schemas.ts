@@ -73,6 +73,7 @@ export const rosterSchema = v.pipe(
     /** These accounts get no record that isn't theirs already. */
     apart: v.exactOptional(v.pipe(v.array(lmsId), v.maxLength(MAX_NAMES))),
     only: v.boolean(),
+    /** A known name with another ID is a new student in either mode. Without a mode, it corrects that student's ID. */
     mode: v.exactOptional(v.picklist(['add', 'replace'])),
     preview: v.exactOptional(v.boolean()),
     /** The `digest` of a preview. The upload is refused if it would now have another effect. */
@@ -169,7 +170,9 @@ export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant(
   v.strictObject({ type: v.literal('merge'), from: record, into: record }),
   v.strictObject({ type: v.picklist(['unmerge', 'delete', 'keep', 'restored', 'replace-link']), record }),
   v.strictObject({ type: v.picklist(['split', 'approve']), who: pseudonym }),
+  /** Lets these devices take part in a locked class. They get no proof. */
   v.strictObject({ type: v.literal('let-in'), students: v.pipe(v.array(student), v.maxLength(MAX_NAMES)) }),
+  /** Clears a cell's flag, and with `counts` chooses its try. `seen` must list all the cell's entries. */
   v.strictObject({
     type: v.literal('settle'),
     record,
@@ -177,10 +180,13 @@ export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant(
     seen: v.pipe(v.array(pseudonym), v.maxLength(MAX_NAMES)),
     counts: v.exactOptional(pseudonym),
   }),
+  /** The device becomes an unknown one of the student `to`, or else a new student. Its tries so far displace none. */
   v.strictObject({ type: v.literal('move-work'), record, who: pseudonym, to: v.exactOptional(record) }),
+  /** Neither this nor `move-work` takes the only device of a student who isn't on the roster. */
   v.strictObject({ type: v.literal('discard-work'), record, who: pseudonym }),
   v.strictObject({ type: v.literal('restart'), record, assignment: number }),
   v.strictObject({ type: v.literal('excuse'), record, meeting: number, activity, on: v.boolean() }),
+  /** Changes only the given fields, so it is refused only if a colleague has changed one of those. */
   v.strictObject({ type: v.literal('edit'), record, cells: v.pipe(v.array(cellEdit), v.maxLength(200)) }),
   v.strictObject({
     type: v.literal('adjust'),

@@ -1,4 +1,7 @@
-/** Patches to a dashboard's views. Both ends remember the last views, starting from the response to `enterClass`. */
+/**
+ * Patches to a dashboard's views. Both ends remember the last views. The class's starts from the response to `enterClass`, and
+ * a room's from its last whole `room` frame. A response to `enter` is never patched.
+ */
 import type { DashboardView } from './class-view.ts';
 import { isSameJson, patchBetween, applyJsonPatch, type Patch } from './json-patch.ts';
 import type { RoomView } from './room-view.ts';

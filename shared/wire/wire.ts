@@ -1,6 +1,9 @@
 /**
  * The wire protocol: every Socket.IO event between a browser and the server. The client sends requests, and each gets
- * its response through an acknowledgement. The server pushes frames. See docs/reference/protocol.md.
+ * its response through an acknowledgement. The server pushes frames.
+ *
+ * Only what docs/reference/protocol.md and the pages that it lists describe is public. Every other request, field and frame
+ * serves our own pages and may change in any release. For those, the types and schemas in this folder are the reference.
  */
 import type { ViewEvent } from '../engine/game/redact.ts';
 import type { Verdict } from '../engine/game/verdict.ts';
@@ -52,7 +55,7 @@ import type { GameResultsView, RecapView } from './recap-view.ts';
 
 /**
  * Sent in the handshake as `auth.version`. A server refuses a version outside its range with `old-version`. Keep every change
- * to this version additive.
+ * to the public part of this version additive.
  */
 export const WIRE_VERSION = 12;
 export const OLDEST_WIRE_VERSION = 12;
@@ -249,6 +252,7 @@ interface Data {
   readonly beginWorksheet: Joined & Provisional;
   /** `withheld`: the instructor has replaced its mark, so the number of right answers is left out. */
   readonly worksheet: { readonly worksheet: WorksheetView; readonly deadline: DeadlineView; readonly withheld?: true };
+  /** The key comes only with this response, because the projector shows the dashboard's view. */
   readonly discussion: {
     readonly notes: DiscussionNotes | null;
     readonly others?: readonly DiscussionNotes[];

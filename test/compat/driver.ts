@@ -198,7 +198,7 @@ export class Driver {
   }
 }
 
-/** Applies a patch as docs/reference/protocol-classes.md describes it, without any of today's code. */
+/** Applies a patch as the manual of release 0.11.0 describes it, without any of today's code. */
 function patched(old: unknown, patch: unknown): unknown {
   if (typeof patch !== 'object' || patch === null) return patch;
   if (!Array.isArray(patch)) {
