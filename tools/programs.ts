@@ -41,7 +41,11 @@ const PROGRAMS = {
   Compose: { packages: 'docker-compose', isThere: () => works('docker-compose', 'version') },
   HAProxy: { packages: 'haproxy', isThere: () => works('haproxy', '-v') },
   LibreOffice: { packages: 'libreoffice-calc-nogui', isThere: () => works('soffice', '--version') },
-  bubblewrap: { packages: 'bubblewrap', isThere: () => works('bwrap', '--version') },
+  // Many containers don't let it create namespaces, even where it is installed.
+  'a working bubblewrap': {
+    packages: 'bubblewrap',
+    isThere: () => works('bwrap', '--unshare-all', '--ro-bind', '/', '/', '--proc', '/proc', 'true'),
+  },
   C: { packages: 'gcc libc6-dev', isThere: () => works('cc', '--version') },
   Python: { packages: 'python3', isThere: () => works('python3', '--version') },
   Perl: { packages: 'perl', isThere: () => works('perl', '-MJSON::PP', '-e', '1') },

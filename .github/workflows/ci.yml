@@ -24,8 +24,9 @@ jobs:
       # Unlike the slim image, this one has git, Python and a compiler.
       image: node:26-bookworm
       # An init process reaps the servers that tests kill, and Docker's default of 64 MB of shared memory is
-      # little for Chromium and PostgreSQL.
-      options: --init --shm-size=1g
+      # little for Chromium and PostgreSQL. The grading sandbox's tests need --privileged, because Docker otherwise
+      # stops bubblewrap from creating namespaces and mounting /proc.
+      options: --init --shm-size=1g --privileged
     steps:
       # One commit is enough, because the tests read earlier releases from fixtures.
       - uses: actions/checkout@v5

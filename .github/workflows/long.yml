@@ -22,7 +22,7 @@ jobs:
     # As in ci.yml.
     container:
       image: node:26-bookworm
-      options: --init --shm-size=1g
+      options: --init --shm-size=1g --privileged
     steps:
       - uses: actions/checkout@v5
         with:

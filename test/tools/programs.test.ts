@@ -31,3 +31,13 @@ test('missingFor lists the external programs that the selected tests need but th
   expect(missingFor(['test/client/class/marks/grade-files.test.ts'])).toEqual(['LibreOffice']);
   expect(missingFor(['test/shared/class/evidence/marks.test.ts'])).toEqual([]);
 });
+
+test.runIf(process.platform === 'linux')(
+  "a bubblewrap that is installed but can't confine anything counts as missing",
+  () => {
+    const folder = temporaryFolder();
+    writeFileSync(path.join(folder, 'bwrap'), '#!/bin/sh\ntest "$1" = --version\n', { mode: 0o755 });
+    vi.stubEnv('PATH', folder);
+    expect(missingFor(['test/server/programs/sandbox.test.ts'])).toEqual(['a working bubblewrap']);
+  },
+);

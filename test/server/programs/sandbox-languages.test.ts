@@ -5,7 +5,6 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isInstalled } from '../../../tools/programs.ts';
 import { gradedAt } from '../../support/programs/graded.ts';
-import { canSandbox } from '../../support/programs/sandbox.ts';
 import { folderWith } from '../../support/programs/uploads.ts';
 
 const homeWith = (file) =>
@@ -13,7 +12,7 @@ const homeWith = (file) =>
     [`in/ann/${path.basename(file)}`]: readFileSync(path.join(import.meta.dirname, '../../support/programs', file)),
   });
 
-describe.runIf(isInstalled('bubblewrap') && canSandbox)('a correct acceptor gets full marks in the sandbox', () => {
+describe.runIf(isInstalled('a working bubblewrap'))('a correct acceptor gets full marks in the sandbox', () => {
   test('in JavaScript', async () => {
     expect((await gradedAt(homeWith('javascript/acceptor.mjs'))).ann).toMatchObject({ total: '5' });
   });

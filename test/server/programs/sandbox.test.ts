@@ -8,7 +8,6 @@ import { isInstalled } from '../../../tools/programs.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { PATIENT, start } from '../../support/programs/cli.ts';
 import { gradedAt } from '../../support/programs/graded.ts';
-import { canSandbox } from '../../support/programs/sandbox.ts';
 import { folderWith } from '../../support/programs/uploads.ts';
 
 const shell = (script) => `#!/bin/sh\n${script}\n`;
@@ -31,7 +30,7 @@ function commandLines() {
   return readdirSync('/proc').map(lineOf);
 }
 
-describe.runIf(isInstalled('bubblewrap') && canSandbox)('in the sandbox', () => {
+describe.runIf(isInstalled('a working bubblewrap'))('in the sandbox', () => {
   test("a submission reads its own files, but neither a classmate's nor the grader's", async () => {
     const home = folderWith({ 'in/ann/notes.txt': 'ann\n', 'in/eve/notes.txt': 'eve\n', 'key.txt': 'key\n' });
     submit(home, `cat notes.txt ${home}/in/ann/notes.txt ~/key.txt ~/grades.csv "${import.meta.filename}"; ls ../..`);
