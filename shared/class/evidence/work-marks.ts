@@ -1,4 +1,4 @@
-/** A student's two marks, computed from their stored work. docs/instructors/marking.md explains the rule to instructors. */
+/** A student's two marks, computed from their stored work. docs/instructors/grades.md explains the rule to instructors. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../base/collections.ts';

@@ -1,5 +1,5 @@
 /**
- * Whose work counts, written from the manual (docs/instructors/students.md and marking.md) and not from the server's code, so
+ * Whose work counts, written from the manual (docs/instructors/students.md and grades.md) and not from the server's code, so
  * that it doesn't share that code's mistakes. It works out each cell of the gradebook afresh, from all that has been done.
  */
 import type { Homework, Student, Term, Work } from './history.ts';
