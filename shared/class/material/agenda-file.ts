@@ -1,4 +1,4 @@
-/** An agenda as a file, for next term or for a colleague. docs/reference/plan-files.md describes the format. */
+/** An agenda as a file, for next term or for a colleague. docs/reference/class-files.md describes the format. */
 import * as v from 'valibot';
 import type { FileFault } from '../../files/text-file.ts';
 import { customLessonIn, findBuiltInLesson } from '../../learning/lessons/built-in.ts';

@@ -1,25 +1,18 @@
-/** The wire protocol's pages keep up with the code: whoever writes a program by them finds every request, field and refusal. */
+/** What the manual calls the public wire protocol exists in the code: its requests, fields, commands and error codes. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { BaseSchema, BaseIssue } from 'valibot';
+import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { SHARES } from '#shared/wire/shares.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { requestSchemas } from '#shared/wire/schemas.ts';
+import { unionMembers } from '../../support/union-members.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 
 const root = path.join(import.meta.dirname, '../../..');
-const PAGES = [
-  'protocol',
-  'protocol-modes',
-  'protocol-classes',
-  'protocol-people',
-  'protocol-meetings',
-  'protocol-homework',
-  'protocol-http',
-];
+const PAGES = ['protocol', 'protocol-modes', 'protocol-http', 'scripting-a-class'];
 const lines = PAGES.flatMap((page) => readFileSync(path.join(root, `docs/reference/${page}.md`), 'utf8').split('\n'));
 
 type Row = Readonly<Record<string, string>>;
@@ -39,48 +32,61 @@ function rowsOf(title: string): readonly Row[] {
 
 const quoted = (cell = ''): readonly string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, text = '']) => text);
 
-type Entries = Readonly<Record<string, BaseSchema<unknown, unknown, BaseIssue<unknown>>>>;
-const requests = Object.entries(REQUESTS).map(([name, { entries }]) => [name, entries as Entries] as const);
-const documented = new Map(rowsOf('Request').map((row) => [quoted(row['Request'])[0], row['Parameters']]));
+const documented = [
+  ...rowsOf('Request').map((row) => [quoted(row['Request'])[0], row['Parameters']]),
+  ...rowsOf('Path').map((row) => [quoted(row['Path'])[0].slice(1), row['Parameters']]),
+];
 
-test('the protocol reference lists exactly the requests that are served', () => {
-  expect([...documented.keys()].sort()).toEqual(requests.map(([name]) => name).sort());
+test('the public requests are those for playing in a room, scripting a class and sharing a replay', () => {
+  expect(documented.map(([name]) => name)).toEqual([
+    ...['open', 'look', 'join', 'enter', 'arrange', 'act', 'record', 'claim', 'answerClaim'],
+    ...['openClass', 'enterClass', 'teach', 'roster', 'records', 'links', 'gradebook'],
+    ...['shares', 'shared'],
+  ]);
 });
 
-test.each(requests)('%s: the reference names every field, with "?" if it is optional', (name, entries) => {
-  const cell = documented.get(name) ?? '';
-  for (const [field, { type }] of Object.entries(entries)) {
-    const [mark] = cell.split(`\`${field}\``).slice(1);
-    expect(mark, field).toBeDefined();
-    expect(mark?.startsWith('?'), field).toBe(type === 'exact_optional');
-  }
+test.each(documented)(
+  '%s is documented with all its required fields, and with "?" after an optional one',
+  (name, cell) => {
+    const fields = Object.entries({ ...REQUESTS, ...SHARES }[name].entries).map(([field, { type }]) =>
+      type === 'exact_optional' ? `${field}?` : field,
+    );
+    const named = [...cell.replaceAll(/\(.*?\)/g, '').matchAll(/`(\w+)`(\??)/g)].map(([, field, mark]) => field + mark);
+    expect(fields).toEqual(expect.arrayContaining(named));
+    expect(named).toEqual(expect.arrayContaining(fields.filter((field) => !field.endsWith('?'))));
+  },
+);
+
+test('every room command and class command in the tables is valid', () => {
+  const commands = rowsOf('Command')
+    .filter((row) => 'Effect' in row)
+    .flatMap((row) => quoted(row['Command']))
+    .filter((command) => !command.includes('…'));
+  const isValid = (text) =>
+    [REQUESTS.arrange, REQUESTS.teach].some((schema) => v.is(schema, { id: 'command-1', command: JSON.parse(text) }));
+  expect(commands.length).toBeGreaterThan(10);
+  expect(commands.filter((command) => !isValid(command))).toEqual([]);
 });
 
-test('the reference’s examples connect with the current WIRE_VERSION', () => {
+test('the example of a room’s settings is valid', () => {
+  const [settings] = /(?<=```json\n)[^`]+/.exec(lines.join('\n'));
+  expect(v.safeParse(REQUESTS.open, { name: 'Ada', settings: JSON.parse(settings) }).issues).toBeUndefined();
+});
+
+test('the examples connect with the current WIRE_VERSION', () => {
   const versions = lines.join('\n').match(/(?<=auth: \{ version: )\d+/g);
   expect([...new Set(versions)]).toEqual([String(WIRE_VERSION)]);
 });
 
-test('the reference lists the HTTP requests for share links', () => {
-  const paths = rowsOf('Path')
-    .flatMap((row) => quoted(row['Path']))
-    .filter((path) => path.startsWith('/share'));
-  expect(paths).toEqual(Object.keys(SHARES).map((name) => `/${name}`));
-});
-
-describe('refusals', () => {
+describe('error codes', () => {
   const codes = rowsOf('Code').flatMap((row) => quoted(row['Code']));
 
   test('no code is listed twice', () => {
     expect([...new Set(codes)]).toEqual(codes);
   });
 
-  test('every code that the client has a message for is listed, except "offline"', () => {
-    const messages = JSON.parse(
-      readFileSync(path.join(root, 'shared/messages/ui/words/errors/en.json'), 'utf8'),
-    ) as object;
-    const known = Object.keys(messages).flatMap((key) => /^refusal_(.*)$/.exec(key)?.[1]?.replaceAll('_', '-') ?? []);
-    expect(known.length).toBeGreaterThan(50);
-    expect(known.filter((code) => !codes.includes(code))).toEqual(['offline']);
+  test('every listed code is declared as a refusal', () => {
+    expect(codes).toContain('bad-request');
+    expect(unionMembers('shared/wire/refusal.ts', 'WireRefusal')).toEqual(expect.arrayContaining(codes));
   });
 });

@@ -7,8 +7,8 @@ import { FILE_LIMITS, MEGABYTE } from '#shared/files/text-file.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { testPicture } from '../../../support/pictures.ts';
 
-const exampleIn = (page) => /```json\n([^`]+)\n```/.exec(readFileSync(`docs/reference/${page}.md`, 'utf8'))[1];
-const TEXT = exampleIn('class-files').replace('Quorums', '多数派');
+const [CLASS, AGENDA, QUESTION] = readFileSync('docs/reference/class-files.md', 'utf8').match(/(?<=```json\n)[^`]+/g);
+const TEXT = CLASS.trimEnd().replace('Quorums', '多数派');
 const FILE = JSON.parse(TEXT);
 const read = (content) => readClassFile(ALL_PROTOCOLS, typeof content === 'string' ? Buffer.from(content) : content);
 const changed = (fields) => JSON.stringify({ ...FILE, ...fields });
@@ -23,8 +23,14 @@ test.each([
   expect(read(content).material).toEqual({ ...FILE, format: undefined, version: undefined, lessons: [] });
 });
 
+test('the manual’s example question can be put to a vote', () => {
+  const steps = [{ kind: 'vote', minutes: null, question: JSON.parse(QUESTION) }];
+  const meetings = [{ topic: null, protocol: 'paxos', steps }];
+  expect(read(changed({ meetings })).material.meetings).toEqual(meetings);
+});
+
 test('a plan file opens as one meeting, and the agenda editor recognises a class file', () => {
-  expect(read(exampleIn('plan-files')).material.meetings).toMatchObject([{ steps: [{}, { rich: true }] }]);
+  expect(read(AGENDA).material.meetings).toMatchObject([{ steps: [{}, { rich: true }] }]);
   expect(readAgendaFile(ALL_PROTOCOLS, Buffer.from(TEXT)).fault).toMatchObject({
     code: 'other-file',
     params: { kind: 'class' },

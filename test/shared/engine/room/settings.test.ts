@@ -31,9 +31,9 @@ const WITHOUT_CHOICE = [
 ];
 
 describe.each(names)('the setting %s', (name) => {
-  test('is described in docs/reference/protocol.md and docs/reference/lesson-files.md', () => {
+  test('is described in the wire reference and in docs/reference/lesson-files.md', () => {
     const section = textOf('docs/reference/protocol.md').split('\n## Settings\n')[1]?.split('\n## ')[0];
-    expect(section).toMatch(new RegExp(`["\`]${name}["\`]`));
+    expect(section + textOf('docs/reference/protocol-modes.md')).toMatch(new RegExp(`["\`]${name}["\`]`));
     const fields = textOf('docs/reference/lesson-files.md').split('\n## Fields\n')[1]?.split('\n## ')[0];
     if (!['lesson', 'mission', 'campaign', 'battle', 'story', ...Object.keys(CUNNING_SETTINGS)].includes(name))
       expect(fields).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
@@ -107,13 +107,11 @@ describe('what players are told of a room', () => {
     .map((file) => textOf(`client/${file}`))
     .join('\n');
 
-  test('is described in docs/reference/protocol.md', () => {
-    const frame =
-      textOf('docs/reference/protocol.md')
-        .split('\n\n')
-        .find((part) => part.includes('"watchers":')) ?? '';
-    expect(fields).toContain('phase');
-    expect(fields.filter((name) => !frame.includes(`"${name}":`))).toEqual([]);
+  test('has every field that docs/reference/protocol.md describes', () => {
+    const section = textOf('docs/reference/protocol.md').split('\n### `room`\n')[1].split('\n### ')[0];
+    const described = section.match(/^\| `[^|]*/gm).flatMap((cell) => cell.match(/\w+/g));
+    expect(described).toContain('phase');
+    expect(described.filter((name) => !fields.includes(name))).toEqual([]);
   });
 
   test('has no optional field, which the host could forget', () => {
