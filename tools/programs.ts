@@ -50,6 +50,7 @@ const PROGRAMS = {
   Python: { packages: 'python3', isThere: () => works('python3', '--version') },
   Perl: { packages: 'perl', isThere: () => works('perl', '-MJSON::PP', '-e', '1') },
   Java: { packages: 'default-jdk-headless', isThere: () => works('javac', '--release', '17', '-version') },
+  Maven: { packages: 'maven', isThere: () => works('mvn', '--version') },
 };
 
 export type Program = keyof typeof PROGRAMS;

@@ -55,8 +55,9 @@ For the Raft lab, put "raft" first. It then finds raft.py, raft.mjs and so on.
   ${name} acceptor submissions -- python3 acceptor.py
   ${name} raft submissions.zip --out raft.csv
 
-Each submission runs in a sandbox, which needs Linux and bubblewrap. It sees its own copy, the system's programs, your
-interpreters and compilers, and any full path in the command. docs/instructors/grading.md has a container recipe for other systems.
+Each submission runs in a sandbox, which needs Linux and bubblewrap. It sees its own copy, the system's programs and public
+settings, your interpreters and compilers, and any full path in the command. For other systems, docs/instructors/grading.md has a
+container recipe.
 
 Options:
   --out FILE           The CSV file (default: ${DEFAULT_OUT}). Feedback goes beside it, as in grades-feedback/
@@ -115,7 +116,7 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
       const download = path.resolve(cwd, folder);
       const layout = await submissionsIn(download, lab, out, scratch, stop);
       const downloads = statSync(download).isDirectory() ? download : path.dirname(real(download));
-      const sandbox = isUnconfined ? null : sandboxFor(commands, [cwd, downloads, path.dirname(out), scratch]);
+      const sandbox = isUnconfined ? null : sandboxFor(commands, [cwd, downloads, path.dirname(out)], scratch);
       await gradeAll(layout, lab, { plan: { ...settings, sandbox }, jobs, out, scratch, stop });
     });
   },
@@ -128,10 +129,10 @@ function programAt([role, , word]: readonly string[], cwd: string): number | und
   return /\.(zip|csv)$/i.test(word) || (existsSync(file) && statSync(file).isDirectory()) ? undefined : 2;
 }
 
-function sandboxFor(commands: GradeOptions['commands'], privateFolders: readonly string[]): Sandbox {
+function sandboxFor(commands: GradeOptions['commands'], privateFolders: readonly string[], scratch: string): Sandbox {
   const words = [...commands.values()].flatMap((command) => command ?? []);
   try {
-    return new Sandbox(words, privateFolders);
+    return new Sandbox(words, privateFolders, scratch);
   } catch (error) {
     if (!(error instanceof SandboxError)) throw error;
     throw new CommandError(

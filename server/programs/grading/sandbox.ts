@@ -1,16 +1,16 @@
 /** Confines submissions with bubblewrap. docs/instructors/grading.md says what they can see. */
 import { execFile, spawnSync } from 'node:child_process';
-import { existsSync, lstatSync, realpathSync } from 'node:fs';
+import { existsSync, lstatSync, mkdtempSync, realpathSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { isWithin } from './file-names.ts';
+import { SANDBOX_USER, writeSettings, type Exceptions } from './sandbox-settings.ts';
 import { entriesOf, toolchainPaths } from './toolchains.ts';
 
 const SYSTEM_FOLDER = /^(usr|s?bin|lib(32|64|x32)?)$/;
-/** The part of /etc that programs need in order to start. The rest may hold passwords. */
-const SYSTEM_SETTING = /^(alternatives|ld\.so\..+|localtime|crypto-policies|(java|python|perl|php|mono).*|R)$/;
+const SETTINGS = '/etc';
 const KEPT_VARIABLE =
   /^(PATH|LANG|LC_(ALL|CTYPE)|(PY|RB)ENV_(ROOT|VERSION)|(CARGO|RUSTUP|JAVA)_HOME|RUSTUP_TOOLCHAIN|GOROOT)$/;
 const ISOLATION = ['--unshare-all', '--die-with-parent', '--cap-drop', 'ALL'];
@@ -24,13 +24,22 @@ export class SandboxError extends Error {}
 export class Sandbox {
   readonly #start: readonly string[];
 
-  /** `words` are those of the grader's commands. Throws a `SandboxError` unless a trial run succeeds. */
-  constructor(words: readonly string[], privateFolders: readonly string[]) {
+  /**
+   * `words` are those of the grader's commands, and `scratch` is a private folder that lasts as long as the sandbox. Throws a
+   * `SandboxError` unless a trial run succeeds.
+   */
+  constructor(words: readonly string[], privateFolders: readonly string[], scratch: string) {
     if (process.platform !== 'linux') throw new SandboxError('that needs Linux');
     // Bubblewrap's own process is visible inside, so the variables must be gone before it starts.
     const kept = Object.entries(process.env).filter(([name]) => KEPT_VARIABLE.test(name));
-    const variables = [...kept, ['HOME', homedir()]].map((pair) => pair.join('='));
-    const mounts = mountsFor(toolchainPaths(words), [homedir(), ...privateFolders]);
+    const own = Object.entries({ HOME: homedir(), USER: SANDBOX_USER, LOGNAME: SANDBOX_USER });
+    const variables = [...kept, ...own].map((pair) => pair.join('='));
+    const hidden = [homedir(), scratch, ...privateFolders].filter(existsSync).map((folder) => realpathSync(folder));
+    const shown = pathsToShow(toolchainPaths(words), hidden);
+    const isSetting = (file: string): boolean => isWithin(SETTINGS, file);
+    const settings = settingsIn(scratch, { shown: shown.filter(isSetting), hidden });
+    const others = new Set(shown.filter((file) => !isSetting(file)));
+    const mounts = [...mountsFor(others, hidden), '--ro-bind', settings, SETTINGS];
     this.#start = [ENV, '-i', ...variables, 'bwrap', ...ISOLATION, ...mounts, ...KERNEL_FOLDERS];
 
     const { status, stderr } = spawnSync(ENV, [...this.#start.slice(1), ENV], { encoding: 'utf8' });
@@ -54,16 +63,26 @@ export class Sandbox {
   }
 }
 
-/** Shows the system and the tools read-only, and none of the private folders, even one that is inside a system folder. */
-function mountsFor(tools: readonly string[], privateFolders: readonly string[]): string[] {
-  const hidden = privateFolders.filter(existsSync).map((folder) => realpathSync(folder));
-  const system = [
-    ...entriesOf('/', (name) => SYSTEM_FOLDER.test(name)),
-    ...entriesOf('/etc', (name) => SYSTEM_SETTING.test(name)),
-  ].filter(existsSync);
+/** The system's folders and the tools, and what they link to. A tool's folder that contains a hidden one is left out. */
+function pathsToShow(tools: readonly string[], hidden: readonly string[]): string[] {
+  const system = entriesOf('/', (name) => SYSTEM_FOLDER.test(name)).filter(existsSync);
   const harmless = tools.filter((tool) => !hidden.some((folder) => isWithin(realpathSync(tool), folder)));
-  const shown = new Set([...system, ...harmless].flatMap((file) => [file, realpathSync(file)]));
+  return [...system, ...harmless].flatMap((file) => [file, realpathSync(file)]);
+}
 
+/** Returns a new folder that stands in for /etc. */
+function settingsIn(scratch: string, exceptions: Exceptions): string {
+  try {
+    const folder = mkdtempSync(path.join(scratch, 'settings-'));
+    writeSettings(SETTINGS, folder, exceptions);
+    return folder;
+  } catch (error) {
+    throw new SandboxError(`${SETTINGS} can't be copied to the temporary folder (${(error as Error).message})`);
+  }
+}
+
+/** Shows these paths read-only, and none of the hidden folders, even one that is inside a system folder. */
+function mountsFor(shown: ReadonlySet<string>, hidden: readonly string[]): string[] {
   const mounts = ['--tmpfs', '/tmp', ...(homedir() === '/' ? [] : ['--tmpfs', homedir()])];
   // Outer paths come first, and each path is mounted only if it differs from the innermost one around it.
   const paths = [...new Set([...shown, ...hidden])].sort();

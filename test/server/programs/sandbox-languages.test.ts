@@ -7,8 +7,13 @@ import { isInstalled } from '../../../tools/programs.ts';
 import { gradedAt } from '../../support/programs/graded.ts';
 import { folderWith } from '../../support/programs/uploads.ts';
 
-const homeWith = (file) =>
+const POM = `<project>
+  <modelVersion>4.0.0</modelVersion><groupId>lab</groupId><artifactId>paxos</artifactId><version>1</version>
+</project>`;
+
+const homeWith = (file, others = {}) =>
   folderWith({
+    ...others,
     [`in/ann/${path.basename(file)}`]: readFileSync(path.join(import.meta.dirname, '../../support/programs', file)),
   });
 
@@ -25,6 +30,13 @@ describe.runIf(isInstalled('a working bubblewrap'))('a correct acceptor gets ful
   test.runIf(isInstalled('Java'))('in Java, which the command compiles', async () => {
     const options = ['--acceptor', '(test -f Paxos.class || javac Paxos.java) && java Paxos acceptor'];
     expect((await gradedAt(homeWith('java/Paxos.java'), options)).ann).toMatchObject({ total: '5' });
+  });
+
+  test.runIf(isInstalled('Java') && isInstalled('Maven'))('with Maven, which reads its settings in /etc', async () => {
+    const home = homeWith('java/Paxos.java', { 'in/ann/pom.xml': POM });
+    const build = 'test -f Paxos.class || (mvn --offline validate >&2 && javac Paxos.java)';
+    const options = ['--acceptor', `(${build}) && java Paxos acceptor`];
+    expect((await gradedAt(home, options)).ann).toMatchObject({ total: '5' });
   });
 
   test.runIf(isInstalled('Python')).each(['--symlinks', '--copies'])(

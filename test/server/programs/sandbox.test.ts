@@ -1,4 +1,5 @@
 /** What a submission can reach while `grade` runs it. */
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -43,6 +44,35 @@ describe.runIf(isInstalled('a working bubblewrap'))('in the sandbox', () => {
     submit(home, `${search}; grep CapEff /proc/self/status; test -w /proc/sys/kernel/core_pattern && echo Writable`);
     const graded = await gradedAt(home, [], { TOKEN: 'hunter2' });
     expect(printedIn(graded)).toEqual(['0', expect.stringMatching(/^CapEff:\s+0+$/), 'Finished']);
+  });
+
+  test("a submission has the machine's public settings read-only, but not the private ones or the list of users", async () => {
+    const home = folderWith({ 'in/eve/': '' });
+    const findPrivate = 'find /etc -type f ! -perm -o=r';
+    submit(home, `cksum /etc/profile; ${findPrivate}; test -w /etc && echo Writable; cut -d: -f1 /etc/passwd`);
+    const profile = execFileSync('cksum', ['/etc/profile'], { encoding: 'utf8' }).trim();
+    expect(printedIn(await gradedAt(home))).toEqual([profile, 'student', 'Finished']);
+  });
+
+  test('a correct program that looks up its user and its host, and serves itself on localhost, gets full marks', async () => {
+    const program = `import assert from 'node:assert';
+      import { execFileSync } from 'node:child_process';
+      import { lookup } from 'node:dns/promises';
+      import { once } from 'node:events';
+      import { connect, createServer } from 'node:net';
+      import { homedir, hostname, userInfo } from 'node:os';
+      const { username, homedir: home } = userInfo();
+      assert.deepEqual([process.env.USER, process.env.LOGNAME, homedir()], [username, username, home]);
+      execFileSync('id', ['--group', '--name']);
+      await lookup(hostname());
+      const server = createServer((socket) => socket.end()).listen(0, 'localhost');
+      await once(server, 'listening');
+      await once(connect(server.address().port, 'localhost').resume(), 'close');
+      server.close();
+      await import('./solution.mjs');`;
+    const solution = readFileSync(path.join(import.meta.dirname, '../../support/programs/javascript/acceptor.mjs'));
+    const home = folderWith({ 'in/ann/acceptor.mjs': program, 'in/ann/solution.mjs': solution });
+    expect((await gradedAt(home)).ann).toMatchObject({ total: '5', reason: '' });
   });
 
   test("a build command writes to its copy, but not to the grader's files", async () => {
