@@ -136,8 +136,8 @@ function sandboxFor(commands: GradeOptions['commands'], privateFolders: readonly
   } catch (error) {
     if (!(error instanceof SandboxError)) throw error;
     throw new CommandError(
-      `Cannot run the submissions in a sandbox: ${error.message}.
-Without one, they could read and change your files. Use the recipe under "In a container" in docs/instructors/grading.md, or add --no-sandbox on a machine that you can throw away.`,
+      `Cannot run the submissions in a sandbox: ${error.message}
+Without a sandbox, they could read and change your files. If you can't have one here, use the recipe under "In a container" in docs/instructors/grading.md, or add --no-sandbox on a machine that you can throw away.`,
     );
   }
 }

@@ -17,6 +17,12 @@ const ISOLATION = ['--unshare-all', '--die-with-parent', '--cap-drop', 'ALL'];
 /** Root could change the kernel's settings in a writable /proc, even without capabilities. */
 const KERNEL_FOLDERS = ['--dev', '/dev', '--proc', '/proc', '--remount-ro', '/proc'];
 const ENV = '/usr/bin/env';
+/** How bubblewrap fails when AppArmor lets it create a user namespace, but denies it the capabilities there. */
+const APPARMOR_DENIAL = /setting up uid map: Permission denied|Failed RTM_NEWADDR: Operation not permitted/;
+const APPARMOR_ADVICE = `On Ubuntu 24.04, the cause is AppArmor's restriction on user namespaces. To allow them for bubblewrap alone, run:
+  sudo apt-get install apparmor-profiles
+  sudo cp /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d/
+  sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict`;
 
 /** Says why this machine can't confine a program. */
 export class SandboxError extends Error {}
@@ -29,7 +35,7 @@ export class Sandbox {
    * `SandboxError` unless a trial run succeeds.
    */
   constructor(words: readonly string[], privateFolders: readonly string[], scratch: string) {
-    if (process.platform !== 'linux') throw new SandboxError('that needs Linux');
+    if (process.platform !== 'linux') throw new SandboxError('that needs Linux.');
     // Bubblewrap's own process is visible inside, so the variables must be gone before it starts.
     const kept = Object.entries(process.env).filter(([name]) => KEPT_VARIABLE.test(name));
     const own = Object.entries({ HOME: homedir(), USER: SANDBOX_USER, LOGNAME: SANDBOX_USER });
@@ -43,8 +49,11 @@ export class Sandbox {
     this.#start = [ENV, '-i', ...variables, 'bwrap', ...ISOLATION, ...mounts, ...KERNEL_FOLDERS];
 
     const { status, stderr } = spawnSync(ENV, [...this.#start.slice(1), ENV], { encoding: 'utf8' });
-    if (status === 127) throw new SandboxError('bubblewrap is not installed (on Debian: apt-get install bubblewrap)');
-    if (status !== 0) throw new SandboxError(`bubblewrap doesn't work on this machine (${stderr.trim()})`);
+    if (status === 127) throw new SandboxError('bubblewrap is not installed (on Debian: apt-get install bubblewrap).');
+    if (status !== 0) {
+      const advice = APPARMOR_DENIAL.test(stderr) ? `\n${APPARMOR_ADVICE}` : '';
+      throw new SandboxError(`bubblewrap doesn't work on this machine (${stderr.trim()}).${advice}`);
+    }
   }
 
   /**
@@ -77,7 +86,7 @@ function settingsIn(scratch: string, exceptions: Exceptions): string {
     writeSettings(SETTINGS, folder, exceptions);
     return folder;
   } catch (error) {
-    throw new SandboxError(`${SETTINGS} can't be copied to the temporary folder (${(error as Error).message})`);
+    throw new SandboxError(`${SETTINGS} can't be copied to the temporary folder (${(error as Error).message}).`);
   }
 }
 

@@ -153,15 +153,28 @@ describe.runIf(isInstalled('a working bubblewrap'))('in the sandbox', () => {
   });
 });
 
-test.runIf(process.platform === 'linux').each([
-  ['is missing', {}, 'bubblewrap is not installed'],
-  ['fails', { 'bin/bwrap': shell('echo No permission >&2; exit 1') }, "doesn't work on this machine (No permission)"],
-])('where bubblewrap %s, grade refuses to run anything without --no-sandbox', async (_, files, cause) => {
+test
+  .runIf(process.platform === 'linux')
+  .each([
+    ['is missing', {}, /bubblewrap is not installed/],
+    [
+      'fails',
+      { 'bin/bwrap': shell('echo No permission >&2; exit 1') },
+      /doesn't work on this machine \(No permission\)\.\nWithout/,
+    ],
+    ...['setting up uid map: Permission denied', 'loopback: Failed RTM_NEWADDR: Operation not permitted'].map(
+      (error) => [
+        `is stopped by AppArmor with "${error}"`,
+        { 'bin/bwrap': shell(`echo 'bwrap: ${error}' >&2; exit 1`) },
+        /AppArmor[^]*install apparmor-profiles[^]*apparmor_parser -r \/etc\/apparmor.d\/bwrap-userns-restrict\n/,
+      ],
+    ),
+  ])('where bubblewrap %s, grade refuses to run anything without --no-sandbox', async (_, files, cause) => {
   const home = folderWith({ ...files, 'in/eve/acceptor.sh': shell('echo > ~/ran') });
   for (const file of Object.keys(files)) chmodSync(path.join(home, file), 0o755);
   const variables = { PATH: path.join(home, 'bin') };
   const { code, stderr } = await gradedAt(home, [], variables).catch((error) => error);
-  expect([code, stderr]).toEqual([1, expect.stringContaining(cause)]);
+  expect([code, stderr]).toEqual([1, expect.stringMatching(cause)]);
   expect(stderr).toMatch(/In a container.*--no-sandbox/);
   expect(readdirSync(home).filter((name) => name !== 'bin')).toEqual(['in']);
 
