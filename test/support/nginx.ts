@@ -35,7 +35,7 @@ export function startNginx(
   folder: string,
   change: (recipe: string) => string = (said) => said,
 ): Promise<Balancer> {
-  const location = change(recipe('behind-a-proxy.md')).replace('http://127.0.0.1:3000', to);
+  const location = change(recipe('deployment.md')).replace('http://127.0.0.1:3000', to);
   return start(folder, (port) => `server { listen 127.0.0.1:${port}; ${location} }`);
 }
 

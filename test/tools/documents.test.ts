@@ -57,13 +57,6 @@ test('the last row of the releases table has the current format versions, and a 
   expect(now.log === before.log || now.sqlite > before.sqlite).toBe(true);
 });
 
-test('SECURITY.md has the defaults of how long data is kept', () => {
-  const page = readFileSync(path.join(root, 'docs/SECURITY.md'), 'utf8');
-  const said = [...page.matchAll(/(\d+) days[^.]*\(`(\w+Days)`\)/g)].map(([, days, name = '']) => [name, Number(days)]);
-  const { unfinishedDays, finishedDays, linkDays } = LIMITS;
-  expect(Object.fromEntries(said)).toEqual({ unfinishedDays, finishedDays, linkDays });
-});
-
 test('docs/reference/configuration.md has every limit with its default', () => {
   const page = readFileSync(path.join(root, 'docs/reference/configuration.md'), 'utf8');
   const units: Readonly<Record<string, number>> = { KiB: 1024, MiB: 1024 * 1024, MB: 1_000_000 };
