@@ -76,8 +76,7 @@ async function build(): Promise<void> {
     configFile: false,
     root: ROOT,
     logLevel: 'warn',
-    // All packages go into the bundle, except the one with native code.
-    ssr: { noExternal: true, external: ['better-sqlite3'] },
+    ssr: { noExternal: true },
     build: {
       ssr: true,
       license: { fileName: 'licenses.md' },

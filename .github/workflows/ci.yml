@@ -21,7 +21,7 @@ jobs:
     timeout-minutes: 60
     # .ci/run installs Debian's packages as root, so it can't run on the runner's own Ubuntu.
     container:
-      # Unlike the slim image, this one has git, Python and a compiler.
+      # Unlike the slim image, this one has git.
       image: node:26-bookworm
       # An init process reaps the servers that tests kill, and Docker's default of 64 MB of shared memory is
       # little for Chromium and PostgreSQL. The grading sandbox's tests need --privileged, because Docker otherwise

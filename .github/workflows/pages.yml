@@ -23,8 +23,6 @@ jobs:
         with:
           node-version: 26
           cache: npm
-      # The site needs no database, so skip the SQLite driver's install script.
-      - run: npm ci --ignore-scripts
       - run: npm run site -- dist/site
       - uses: actions/upload-pages-artifact@v4
         with:

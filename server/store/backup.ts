@@ -1,14 +1,14 @@
 /** Backs up all games of a folder to one file, and restores them. Failures are returned as error messages. */
 import { chmodSync, copyFileSync, existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'better-sqlite3';
+import { backup } from 'node:sqlite';
 import { isDamagedRecord } from '#shared/class/people/records/stored-records.ts';
 import { isCache } from '#shared/host/base/stream-names.ts';
 import { BEYOND_REPAIR } from './correct-row.ts';
 import { lockFolder } from './folder-lock.ts';
 import { databaseFileIn } from './open-data-folder.ts';
 import { isIntactRow, isIntactHead, type Head, type StreamRow } from './row-checksum.ts';
-import { driverFailure } from './sqlite-driver.ts';
+import { connect, pragma, query } from './sqlite.ts';
 import { SCHEMA_VERSION } from './sqlite-file.ts';
 import { checkedNames } from './sqlite-names.ts';
 import { createPrivateFile, makeDataPrivate, PRIVATE_FILE } from '../system/private-files.ts';
@@ -24,23 +24,12 @@ export async function backUp(folder: string, file: string): Promise<string | nul
   if (existsSync(file)) return `${file} already exists. Choose another name for the backup file.`;
   if (!existsSync(source))
     return `There are no games in ${folder}. If they are stored elsewhere, name the folder with --data.`;
-  const failure = driverFailure();
-  if (failure !== null) return failure;
   const part = `${file}.part`;
   try {
     makeDataPrivate(folder);
     rmSync(part, { force: true });
     createPrivateFile(part);
-    const db = new Database(source, { readonly: true });
-    try {
-      await db.backup(part, { progress: () => ALL_PAGES });
-    } finally {
-      db.close();
-    }
-    // Turns off WAL mode, so that opening the backup needs no second file.
-    const copy = new Database(part);
-    copy.pragma('journal_mode = DELETE');
-    copy.close();
+    await copyDatabase(source, part);
     renameSync(part, file);
     return null;
   } catch (error) {
@@ -49,16 +38,24 @@ export async function backUp(folder: string, file: string): Promise<string | nul
   }
 }
 
+async function copyDatabase(source: string, target: string): Promise<void> {
+  using db = connect(source, { readOnly: true });
+  await backup(db, target, { rate: ALL_PAGES });
+  using copy = connect(target);
+  // Turns off WAL mode, so that opening the backup needs no second file.
+  copy.exec('PRAGMA journal_mode = DELETE');
+}
+
 /** The streams with damaged rows in a backup. A server corrects those in `correctable` when it opens the file. */
 export function damageIn(file: string): Readonly<Record<'correctable' | 'lost', readonly string[]>> | 'structure' {
   const correctable = new Set<string>();
   const lost = new Set<string>();
-  const db = new Database(file, { readonly: true });
+  using db = connect(file, { readOnly: true });
   try {
-    if (db.pragma('quick_check(1)', { simple: true }) !== 'ok') return 'structure';
-    for (const row of db.prepare<[], StreamRow>('SELECT * FROM log').iterate())
+    if (pragma(db, 'quick_check(1)') !== 'ok') return 'structure';
+    for (const row of query<StreamRow>(db, 'SELECT * FROM log').iterate())
       if (!isIntactRow({ ...row, sum: row.sum ?? null })) lost.add(String(row.stream));
-    for (const head of db.prepare<[], Head>('SELECT * FROM heads').iterate())
+    for (const head of query<Head>(db, 'SELECT * FROM heads').iterate())
       if (!isIntactHead(head)) correctable.add(String(head.stream));
     for (const { row, wasDamaged } of checkedNames(db)) {
       if (row.sum === BEYOND_REPAIR && !isCache(row.stream)) lost.add(row.stream);
@@ -68,8 +65,6 @@ export function damageIn(file: string): Readonly<Record<'correctable' | 'lost', 
     return { correctable: [...correctable], lost: [...lost] };
   } catch {
     return 'structure';
-  } finally {
-    db.close();
   }
 }
 
@@ -79,8 +74,6 @@ export interface RestoreResult {
 }
 
 export function restoreBackup(folder: string, file: string): RestoreResult | string {
-  const failure = driverFailure();
-  if (failure !== null) return failure;
   const fault = faultIn(file);
   if (fault !== null) return `${file} ${fault}`;
   try {
@@ -125,16 +118,12 @@ function unusedNameBeside(target: string): string {
 function faultIn(file: string): string | null {
   if (!existsSync(file)) return 'does not exist.';
   try {
-    const db = new Database(file, { readonly: true });
-    try {
-      const version = Number(db.pragma('user_version', { simple: true }));
-      const isOurs = db.prepare(`SELECT 1 FROM sqlite_schema WHERE name = 'heads'`).get() !== undefined;
-      if (!isOurs || version === 0) return 'is not a Three Armies backup.';
-      if (version > SCHEMA_VERSION) return 'was written by a newer version of Three Armies. Upgrade first.';
-      return db.pragma('quick_check(1)', { simple: true }) === 'ok' ? null : 'is damaged.';
-    } finally {
-      db.close();
-    }
+    using db = connect(file, { readOnly: true });
+    const version = Number(pragma(db, 'user_version'));
+    const isOurs = db.prepare(`SELECT 1 FROM sqlite_schema WHERE name = 'heads'`).get() !== undefined;
+    if (!isOurs || version === 0) return 'is not a Three Armies backup.';
+    if (version > SCHEMA_VERSION) return 'was written by a newer version of Three Armies. Upgrade first.';
+    return pragma(db, 'quick_check(1)') === 'ok' ? null : 'is damaged.';
   } catch {
     return 'is not a Three Armies backup, or it is damaged.';
   }

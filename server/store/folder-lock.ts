@@ -4,9 +4,9 @@
  */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'better-sqlite3';
 import { createPrivateFile, makeDataPrivate, PRIVATE_FILE, PRIVATE_FOLDER } from '../system/private-files.ts';
 import { wallDate } from '../system/system-clock.ts';
+import { connect, errorCode } from './sqlite.ts';
 
 /** Time to wait for a stopping server to release the lock. */
 const STOPPING_MS = 2000;
@@ -23,13 +23,13 @@ export function lockFolder(folder: string): FolderLock {
   mkdirSync(folder, { ...PRIVATE_FOLDER, recursive: true });
   makeDataPrivate(folder);
   createPrivateFile(file);
-  const lock = new Database(file, { timeout: STOPPING_MS });
+  const lock = connect(file, { timeout: STOPPING_MS });
   try {
     lock.exec('BEGIN EXCLUSIVE');
     writeFileSync(holder, `process ${process.pid}, since ${wallDate()}\n`, PRIVATE_FILE);
   } catch (error) {
     lock.close();
-    if ((error as { readonly code?: string }).code !== 'SQLITE_BUSY') throw error;
+    if (errorCode(error) !== 'SQLITE_BUSY') throw error;
     return { ok: false, holder: read(holder) };
   }
   return {

@@ -1,17 +1,20 @@
 /** Reads and writes single names in an SQLite file that a running server may hold. It neither migrates nor repairs the file. */
-import Database from 'better-sqlite3';
+import { existsSync } from 'node:fs';
+import type { DatabaseSync } from 'node:sqlite';
 import type { Store } from '#shared/host/base/store.ts';
 import { isIntactName, nameChecksum, type NameRow } from './row-checksum.ts';
+import { connect, pragma, query } from './sqlite.ts';
 import { SCHEMA_VERSION } from './sqlite-file.ts';
 
 export type NameStore = Pick<Store, 'names' | 'setName' | 'forgetName' | 'close'>;
 
 /** Null unless the file opens, and has this release's tables. Opening it as a store then upgrades it, or says what is wrong. */
 export function namesBesideServer(file: string): NameStore | null {
-  let db: Database.Database | undefined;
+  if (!existsSync(file)) return null;
+  let db: DatabaseSync | undefined;
   try {
-    db = new Database(file, { fileMustExist: true });
-    if (db.pragma('user_version', { simple: true }) === SCHEMA_VERSION) return nameStoreOf(db);
+    db = connect(file);
+    if (pragma(db, 'user_version') === SCHEMA_VERSION) return nameStoreOf(db);
   } catch {
     // As above.
   }
@@ -19,12 +22,12 @@ export function namesBesideServer(file: string): NameStore | null {
   return null;
 }
 
-function nameStoreOf(db: Database.Database): NameStore {
-  db.pragma('synchronous = FULL');
-  db.pragma('trusted_schema = OFF');
-  const rows = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream = ?');
-  const replace = db.prepare<[string, string, string, number]>('INSERT OR REPLACE INTO names VALUES (?, ?, ?, ?)');
-  const forget = db.prepare<[string, string]>('DELETE FROM names WHERE stream = ? AND member = ?');
+function nameStoreOf(db: DatabaseSync): NameStore {
+  db.exec('PRAGMA synchronous = FULL');
+  db.exec('PRAGMA trusted_schema = OFF');
+  const rows = query<NameRow>(db, 'SELECT * FROM names WHERE stream = ?');
+  const replace = db.prepare('INSERT OR REPLACE INTO names VALUES (?, ?, ?, ?)');
+  const forget = db.prepare('DELETE FROM names WHERE stream = ? AND member = ?');
   return {
     names: (stream) =>
       Promise.try(

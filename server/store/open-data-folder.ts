@@ -5,7 +5,7 @@ import type { Log } from '#shared/host/base/deps.ts';
 import type { DiskUse, ServerStore } from '#shared/host/base/store.ts';
 import { damageLogger } from './correct-row.ts';
 import { lockFolder } from './folder-lock.ts';
-import { driverFailure } from './sqlite-driver.ts';
+import { errorCode } from './sqlite.ts';
 import type { FileRepair } from './sqlite-repair.ts';
 import { storeInThread } from './store-in-thread.ts';
 import { heartbeatIn } from './heartbeat-file.ts';
@@ -27,7 +27,8 @@ const ADVICE: readonly (readonly [RegExp, why: string, advice: string])[] = [
 const restoreCommand = (folder: string): string => `three-armies restore BACKUP_FILE --data "${folder}"`;
 
 export function openFailureMessage(folder: string, error: unknown): string {
-  const { code = '', message } = error as { readonly code?: string; readonly message: string };
+  const { message } = error as Error;
+  const code = errorCode(error) ?? '';
   if (/^(SQLITE_(CORRUPT|NOTADB)|NEWER_FILE)/.test(code)) {
     return `Cannot store games in ${folder}: ${message}.
 ${code === 'NEWER_FILE' ? 'Upgrade this server, or restore' : 'Restore'} a backup, which keeps the present file under a new name:
@@ -47,8 +48,6 @@ export async function openDataFolder(
   log: Pick<Log, 'warn'>,
   ifInUse?: string,
 ): Promise<ServerStore | string> {
-  const failure = driverFailure();
-  if (failure !== null) return failure;
   try {
     const lock = lockFolder(folder);
     if (!lock.ok) {

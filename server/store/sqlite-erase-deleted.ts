@@ -2,7 +2,8 @@
  * Erases deleted data from the file: the rows, their space, and their copies in the write-ahead log. It works in small
  * steps, so that other calls are served in between.
  */
-import type Database from 'better-sqlite3';
+import type { DatabaseSync } from 'node:sqlite';
+import { pragma, query, transaction } from './sqlite.ts';
 import { LOCK_WAIT_MS } from './sqlite-file.ts';
 
 export interface Eraser {
@@ -19,13 +20,13 @@ const STEP_MS = 5;
 const ROWS = 150;
 const PAGES = 50;
 
-export function eraserOf(db: Database.Database): Eraser {
-  const dropped = db.prepare<[], { id: number; stream: string }>('SELECT id, stream FROM dropped');
-  const row = db.prepare<[number, string], { prev: number | null }>('SELECT prev FROM log WHERE id = ? AND stream = ?');
-  const dropRow = db.prepare<[number]>('DELETE FROM log WHERE id = ?');
-  const dropEnd = db.prepare<[number]>('DELETE FROM dropped WHERE id = ?');
-  const dropLostEnds = db.prepare<[]>('DELETE FROM dropped WHERE id NOT IN (SELECT id FROM log)');
-  const number = (pragma: string) => Number(db.pragma(pragma, { simple: true }));
+export function eraserOf(db: DatabaseSync): Eraser {
+  const dropped = query<{ id: number; stream: string }>(db, 'SELECT id, stream FROM dropped');
+  const row = query<{ prev: number | null }>(db, 'SELECT prev FROM log WHERE id = ? AND stream = ?');
+  const dropRow = db.prepare('DELETE FROM log WHERE id = ?');
+  const dropEnd = db.prepare('DELETE FROM dropped WHERE id = ?');
+  const dropLostEnds = db.prepare('DELETE FROM dropped WHERE id NOT IN (SELECT id FROM log)');
+  const number = (name: string) => Number(pragma(db, name));
 
   /** Walks each deleted stream back from its end, until its beginning or a damaged link. */
   function* rowsToDrop(): Generator<number> {
@@ -39,7 +40,7 @@ export function eraserOf(db: Database.Database): Eraser {
     }
   }
 
-  const dropRows = db.transaction((ids: readonly number[]) => {
+  const dropRows = transaction(db, (ids: readonly number[]) => {
     for (const id of ids) {
       dropRow.run(id);
       dropEnd.run(id);
@@ -65,11 +66,11 @@ export function eraserOf(db: Database.Database): Eraser {
     for (const block of [...found.keys()].sort((a, b) => a - b)) {
       ids.push(...(found.get(block) ?? []));
       if (ids.length < ROWS) continue;
-      dropRows.immediate(ids);
+      dropRows(ids);
       ids = [];
       yield;
     }
-    dropRows.immediate(ids);
+    dropRows(ids);
     dropLostEnds.run();
     for (let free = number('freelist_count'), before = Infinity; free > 0 && free < before;) {
       db.exec(`PRAGMA incremental_vacuum(${PAGES})`);
@@ -82,9 +83,9 @@ export function eraserOf(db: Database.Database): Eraser {
 
   /** Truncates the write-ahead log. Returns false without waiting if a reader is using the file. */
   function emptyLog(): boolean {
-    db.pragma('busy_timeout = 0');
+    db.exec('PRAGMA busy_timeout = 0');
     const busy = number('wal_checkpoint(TRUNCATE)');
-    db.pragma(`busy_timeout = ${LOCK_WAIT_MS}`);
+    db.exec(`PRAGMA busy_timeout = ${LOCK_WAIT_MS}`);
     return busy === 0;
   }
 

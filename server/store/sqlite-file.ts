@@ -9,10 +9,11 @@
  */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'better-sqlite3';
+import type { DatabaseSync } from 'node:sqlite';
 import { LOG_VERSION } from '#shared/host/base/log-version.ts';
 import { createPrivateFile, PRIVATE_FOLDER } from '../system/private-files.ts';
 import { headChecksum, isIntactRow, nameChecksum, rowChecksum } from './row-checksum.ts';
+import { connect, errorCode, fromSql, pragma, transaction } from './sqlite.ts';
 
 /** Raise this when you change the tables, and add a migration to `STEPS`. */
 const AHEAD_OF_LOG = 3;
@@ -81,25 +82,27 @@ const STEPS: Readonly<Record<number, string>> = {
   `,
 };
 
-function migrate(db: Database.Database, version: number): void {
-  db.function('row_checksum', (stream: string, after: number, commands: string, lines: string) => {
+function migrate(db: DatabaseSync, version: number): void {
+  const define = <Args extends unknown[]>(name: string, checksum: (...args: Args) => number | null): void =>
+    db.function(name, { varargs: true, useBigIntArguments: true }, (...values) =>
+      checksum(...(values.map(fromSql) as Args)),
+    );
+  define('row_checksum', (stream: string, after: number, commands: string, lines: string) => {
     const row = { stream, after, commands, lines, sum: null };
     // A row that is already unreadable gets no checksum, so it is still reported as damaged.
     return isIntactRow(row) ? rowChecksum(row) : null;
   });
-  db.function('head_checksum', (stream: string, length: number, last: number, at: number) =>
+  define('head_checksum', (stream: string, length: number, last: number, at: number) =>
     headChecksum({ stream, length, last, at }),
   );
-  db.function('name_checksum', (stream: string, member: string, name: string) =>
-    nameChecksum({ stream, member, name }),
-  );
-  db.transaction(() => {
+  define('name_checksum', (stream: string, member: string, name: string) => nameChecksum({ stream, member, name }));
+  transaction(db, () => {
     // A new file has version 0, and no tables to migrate.
     for (let from = version; from > 0 && from < SCHEMA_VERSION; from += 1) db.exec(STEPS[from] ?? '');
     db.exec(TABLES);
-  }).immediate();
+  })();
   // Backfilling can put a copy of the whole file into the write-ahead log.
-  db.pragma('wal_checkpoint(TRUNCATE)');
+  db.exec('PRAGMA wal_checkpoint(TRUNCATE)');
 }
 
 export function columnsIn(version: number): Readonly<Record<string, readonly string[]>> {
@@ -113,50 +116,48 @@ export function columnsIn(version: number): Readonly<Record<string, readonly str
   };
 }
 
-/** A server that is just stopping may still hold the file. */
-const OPENING_MS = 5000;
 /** Waiting for a lock blocks the caller's thread, so the wait is short. A refused caller retries without blocking. */
 export const LOCK_WAIT_MS = 250;
 
 const INCREMENTAL = 2;
 
 /** Rewrites an older file once, atomically, to enable incremental vacuum. The next start retries a failure. */
-function rewrite(db: Database.Database): void {
+function rewrite(db: DatabaseSync): void {
   try {
-    db.pragma('auto_vacuum = INCREMENTAL');
+    db.exec('PRAGMA auto_vacuum = INCREMENTAL');
     db.exec('VACUUM');
   } catch {
     // There is no space for a copy, or another process has the file open. The file just keeps its size.
   }
 }
 
-export function openSqliteFile(file: string): Database.Database {
+export function openSqliteFile(file: string): DatabaseSync {
   mkdirSync(path.dirname(file), { ...PRIVATE_FOLDER, recursive: true });
   createPrivateFile(file);
-  const db = new Database(file, { timeout: OPENING_MS });
+  const db = connect(file);
   try {
-    const version = db.pragma('user_version', { simple: true }) as number;
+    const version = pragma(db, 'user_version') as number;
     if (version > SCHEMA_VERSION) {
       const message = `it was written by a newer version of Three Armies (schema version ${version}; this server supports up to ${SCHEMA_VERSION})`;
       throw Object.assign(new Error(message), { code: 'NEWER_FILE' });
     }
     // Lets a new file release the space of deleted data.
-    db.pragma('auto_vacuum = INCREMENTAL');
-    db.pragma('journal_mode = WAL');
-    // A commit that resolved survives a power cut; better-sqlite3's own default for WAL does not promise that.
-    db.pragma('synchronous = FULL');
+    db.exec('PRAGMA auto_vacuum = INCREMENTAL');
+    db.exec('PRAGMA journal_mode = WAL');
+    // A commit that resolved survives a power cut, whatever default this build of SQLite has.
+    db.exec('PRAGMA synchronous = FULL');
     // Does not run code that someone else may have put into the file, and does not consult other tables.
-    db.pragma('trusted_schema = OFF');
-    db.pragma('foreign_keys = OFF');
+    db.exec('PRAGMA trusted_schema = OFF');
+    db.exec('PRAGMA foreign_keys = OFF');
     // Overwrites deleted data, so that a deleted name leaves no trace in the file.
-    db.pragma('secure_delete = ON');
+    db.exec('PRAGMA secure_delete = ON');
     if (version < SCHEMA_VERSION) migrate(db, version);
-    if (db.pragma('auto_vacuum', { simple: true }) !== INCREMENTAL) rewrite(db);
-    db.pragma(`busy_timeout = ${LOCK_WAIT_MS}`);
+    if (pragma(db, 'auto_vacuum') !== INCREMENTAL) rewrite(db);
+    db.exec(`PRAGMA busy_timeout = ${LOCK_WAIT_MS}`);
     return db;
   } catch (error) {
     db.close();
-    const { message, code } = error as { readonly message: string; readonly code?: string };
-    throw Object.assign(new Error(`${file} cannot be opened: ${message}`, { cause: error }), { code });
+    const message = `${file} cannot be opened: ${(error as Error).message}`;
+    throw Object.assign(new Error(message, { cause: error }), { code: errorCode(error) });
   }
 }

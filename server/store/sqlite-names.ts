@@ -1,8 +1,9 @@
 /** The `names` table of a SQLite file. A row with a flipped bit is corrected before its stream is read or erased. */
-import type Database from 'better-sqlite3';
+import type { DatabaseSync } from 'node:sqlite';
 import { isCache, serverStream } from '#shared/host/base/stream-names.ts';
 import { BEYOND_REPAIR, correctedName, streamsOneBitAway, type OnDamage, type RawNameRow } from './correct-row.ts';
 import { isIntactName, nameChecksum, type NameRow } from './row-checksum.ts';
+import { pragma, query, transaction } from './sqlite.ts';
 import { NAMES_TABLE_SQL } from './sqlite-file.ts';
 
 export interface NamesTable {
@@ -28,28 +29,28 @@ function isNewlyDamaged(row: NameRow, version = ALL_CHECKED): boolean {
 }
 
 /** Every row, in the order of the file, with the damaged ones corrected or marked. */
-export function* checkedNames(db: Database.Database): Generator<{ row: NameRow; wasDamaged: boolean }> {
-  const version = Number(db.pragma('user_version', { simple: true }));
+export function* checkedNames(db: DatabaseSync): Generator<{ row: NameRow; wasDamaged: boolean }> {
+  const version = Number(pragma(db, 'user_version'));
   const asBytes = ['stream', 'member', 'name'].map((one) => `CAST(coalesce(${one}, '') AS BLOB) AS raw_${one}`);
   type Found = NameRow & Readonly<Record<`raw_${Exclude<keyof RawNameRow, 'sum'>}`, Buffer>>;
-  for (const found of db.prepare<[], Found>(`SELECT *, ${asBytes.join()} FROM names`).iterate()) {
+  for (const found of query<Found>(db, `SELECT *, ${asBytes.join()} FROM names`).iterate()) {
     const { raw_stream: stream, raw_member: member, raw_name: name, ...row } = found;
     const wasDamaged = isNewlyDamaged(row, version);
     yield { row: wasDamaged ? correctedName({ stream, member, name, sum: Number(row.sum) }) : row, wasDamaged };
   }
 }
 
-export function namesTable(db: Database.Database, onDamage: OnDamage): NamesTable {
-  const own = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream = ?');
-  const onwards = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream >= ? ORDER BY stream');
-  const backwards = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream < ? ORDER BY stream DESC');
-  const among = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream IN (SELECT value FROM json_each(?))');
-  const replace = db.prepare<[string, string, string, number]>('INSERT OR REPLACE INTO names VALUES (?, ?, ?, ?)');
-  const forget = db.prepare<[string, string]>('DELETE FROM names WHERE stream = ? AND member = ?');
-  const clear = db.prepare<[string]>('DELETE FROM names WHERE stream = ?');
+export function namesTable(db: DatabaseSync, onDamage: OnDamage): NamesTable {
+  const own = query<NameRow>(db, 'SELECT * FROM names WHERE stream = ?');
+  const onwards = query<NameRow>(db, 'SELECT * FROM names WHERE stream >= ? ORDER BY stream');
+  const backwards = query<NameRow>(db, 'SELECT * FROM names WHERE stream < ? ORDER BY stream DESC');
+  const among = query<NameRow>(db, 'SELECT * FROM names WHERE stream IN (SELECT value FROM json_each(?))');
+  const replace = db.prepare('INSERT OR REPLACE INTO names VALUES (?, ?, ?, ?)');
+  const forget = db.prepare('DELETE FROM names WHERE stream = ? AND member = ?');
+  const clear = db.prepare('DELETE FROM names WHERE stream = ?');
 
   /** A damaged key leaves its row out of order, where SQLite can't find it to replace it. So the table is written anew. */
-  const rewrite = db.transaction((): readonly NameRow[] => {
+  const rewrite = transaction(db, (): readonly NameRow[] => {
     const rows = [...checkedNames(db)];
     const damaged = rows.flatMap(({ row, wasDamaged }) => (wasDamaged ? [row] : []));
     db.exec(`DROP TABLE names; ${NAMES_TABLE_SQL}`);
@@ -60,8 +61,7 @@ export function namesTable(db: Database.Database, onDamage: OnDamage): NamesTabl
   });
 
   function repair(): void {
-    for (const { stream, sum } of rewrite.immediate())
-      onDamage(stream, sum === BEYOND_REPAIR ? 'damaged' : 'corrected');
+    for (const { stream, sum } of rewrite()) onDamage(stream, sum === BEYOND_REPAIR ? 'damaged' : 'corrected');
   }
 
   /** Whether a damaged row comes before the first intact one of another stream. */

@@ -4,7 +4,8 @@
  * name that its checksum can't correct trigger the same repair.
  */
 import { existsSync, renameSync, rmSync, statSync } from 'node:fs';
-import Database from 'better-sqlite3';
+import type { DatabaseSync } from 'node:sqlite';
+import { connect, errorCode, pragma, query, transaction } from './sqlite.ts';
 import { isMarkedReadOnly, isTruncated, keysInPages, PAGE_SIZE, rowsInPages } from './sqlite-salvage-rows.ts';
 import { BEYOND_REPAIR } from './correct-row.ts';
 import { checkedNames } from './sqlite-names.ts';
@@ -76,17 +77,15 @@ export function repairFile(file: string): FileRepair | null {
 const hasWal = (file: string): boolean => (statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0) > 0;
 
 /** Returns null if SQLite finds the file damaged. */
-function reading<Result>(file: string, read: (db: Database.Database) => Result): Result | null {
+function reading<Result>(file: string, read: (db: DatabaseSync) => Result): Result | null {
   // SQLite takes an empty file for a new database, and deletes its write-ahead log.
   if (statSync(file).size < PAGE_SIZE) return null;
-  const db = new Database(file, { readonly: true });
+  using db = connect(file, { readOnly: true });
   try {
     return read(db);
   } catch (error) {
-    if (/^SQLITE_(CORRUPT|NOTADB|ERROR)/.test((error as { readonly code?: string }).code ?? '')) return null;
+    if (/^SQLITE_(CORRUPT|NOTADB|ERROR)/.test(errorCode(error) ?? '')) return null;
     throw error;
-  } finally {
-    db.close();
   }
 }
 
@@ -95,15 +94,18 @@ function isFileIntact(file: string): boolean {
   // SQLite does not notice that the end of the last page is missing.
   if (statSync(file).size % PAGE_SIZE !== 0 && !hasWal(file)) return false;
   if (isMarkedReadOnly(file)) return false;
-  const check = (db: Database.Database): boolean => {
-    const version = Number(db.pragma('user_version', { simple: true }));
+  const check = (db: DatabaseSync): boolean => {
+    const version = Number(pragma(db, 'user_version'));
     if (version > SCHEMA_VERSION) return true;
-    const columnsOf = db.prepare<[string], string>('SELECT name FROM pragma_table_info(?)').pluck();
-    if (version <= 0) return columnsOf.all('heads').length === 0;
+    const columnsOf = (table: string) =>
+      query<{ name: string }>(db, 'SELECT name FROM pragma_table_info(?)')
+        .all(table)
+        .map(({ name }) => name);
+    if (version <= 0) return columnsOf('heads').length === 0;
     return (
-      Object.entries(columnsIn(version)).every(([table, columns]) => columnsOf.all(table).join() === columns.join()) &&
-      db.pragma('quick_check(1)', { simple: true }) === 'ok' &&
-      db.prepare<[], Head>('SELECT * FROM heads').all().every(isIntactHead) &&
+      Object.entries(columnsIn(version)).every(([table, columns]) => columnsOf(table).join() === columns.join()) &&
+      pragma(db, 'quick_check(1)') === 'ok' &&
+      query<Head>(db, 'SELECT * FROM heads').all().every(isIntactHead) &&
       namesIn(db).lost.length === 0
     );
   };
@@ -134,7 +136,7 @@ function keysOf(file: string): Keys {
 }
 
 /** The damaged names: those that can be corrected, those that can't, and those already known to be beyond repair. */
-function namesIn(db: Database.Database): Readonly<Record<'corrected' | 'lost' | 'marked', readonly NameRow[]>> {
+function namesIn(db: DatabaseSync): Readonly<Record<'corrected' | 'lost' | 'marked', readonly NameRow[]>> {
   const found = { corrected: [] as NameRow[], lost: [] as NameRow[], marked: [] as NameRow[] };
   for (const { row, wasDamaged } of checkedNames(db)) {
     if (row.sum === BEYOND_REPAIR) found[wasDamaged ? 'lost' : 'marked'].push(row);
@@ -145,7 +147,7 @@ function namesIn(db: Database.Database): Readonly<Record<'corrected' | 'lost' | 
 
 /** Reads the table from both ends. Damage may hide some rows in the middle. */
 function allOf<T>(
-  db: Database.Database,
+  db: DatabaseSync,
   table: string,
   key: readonly string[],
   isIntact: (row: T) => boolean,
@@ -154,13 +156,13 @@ function allOf<T>(
   let whole = true;
   for (const order of ['ASC', 'DESC']) {
     try {
-      const sorted = db.prepare<[], T>(`SELECT * FROM ${table} ORDER BY ${key.map((one) => `${one} ${order}`).join()}`);
+      const sorted = query<T>(db, `SELECT * FROM ${table} ORDER BY ${key.map((one) => `${one} ${order}`).join()}`);
       for (const row of sorted.iterate()) {
         if (isIntact(row)) found.set(JSON.stringify(row), row);
         else whole = false;
       }
       // A damaged pointer can lead to another intact row, so a row may be missing without any error.
-      whole &&= db.pragma(`quick_check(${table})`, { simple: true }) === 'ok';
+      whole &&= pragma(db, `quick_check(${table})`) === 'ok';
     } catch {
       whole = false;
     }
@@ -198,7 +200,7 @@ function write(
   const addRow = db.prepare(
     'INSERT INTO log (id, stream, after, prev, commands, lines, sum) VALUES (?, ?, ?, ?, ?, ?, ?)',
   );
-  db.transaction(() => {
+  transaction(db, () => {
     const links = new Map<string, RowLink>();
     let id = 0;
     for (const { stream, length, at = wallTime() } of heads.values()) {

@@ -11,6 +11,7 @@ import {
 } from './row-checksum.ts';
 import { isClassLog, isKey } from '#shared/host/base/stream-names.ts';
 import { correctedKey, type OnDamage } from './correct-row.ts';
+import { errorCode, query, transaction } from './sqlite.ts';
 import { namesTable } from './sqlite-names.ts';
 import { openSqliteFile } from './sqlite-file.ts';
 import { eraserOf } from './sqlite-erase-deleted.ts';
@@ -43,28 +44,27 @@ export function sqliteStore(
     eraser.soon();
     onDamage(stream, outcome);
   });
-  const head = db.prepare<[string], Required<Head>>('SELECT * FROM heads WHERE stream = ?');
-  const lastRow = db.prepare<[string], StreamRow & { id: number; bytes: Buffer }>(
+  const head = query<Required<Head>>(db, 'SELECT * FROM heads WHERE stream = ?');
+  const lastRow = query<StreamRow & { id: number; bytes: Buffer }>(
+    db,
     'SELECT *, CAST(lines AS BLOB) AS bytes FROM log WHERE stream = ? ORDER BY id DESC LIMIT 1',
   );
-  const setHead = db.prepare<[string, number, number, number, number]>(
+  const setHead = db.prepare(
     `INSERT INTO heads (stream, length, last, at, sum) VALUES (?, ?, ?, ?, ?)
      ON CONFLICT DO UPDATE SET length = excluded.length, last = excluded.last, at = excluded.at, sum = excluded.sum`,
   );
-  const idle = db.prepare<[number], { stream: string }>('SELECT stream FROM heads WHERE at < ?');
-  const row = db.prepare<[number], LinkedRow>('SELECT stream, after, prev, commands, lines, sum FROM log WHERE id = ?');
-  const addRow = db.prepare<[string, number, number | null, string, string, number]>(
-    'INSERT INTO log (stream, after, prev, commands, lines, sum) VALUES (?, ?, ?, ?, ?, ?)',
-  );
+  const idle = query<{ stream: string }>(db, 'SELECT stream FROM heads WHERE at < ?');
+  const row = query<LinkedRow>(db, 'SELECT stream, after, prev, commands, lines, sum FROM log WHERE id = ?');
+  const addRow = db.prepare('INSERT INTO log (stream, after, prev, commands, lines, sum) VALUES (?, ?, ?, ?, ?, ?)');
 
-  const drop = db.prepare<[number, string]>('INSERT OR REPLACE INTO dropped VALUES (?, ?)');
-  const dropHead = db.prepare<[string]>('DELETE FROM heads WHERE stream = ?');
+  const drop = db.prepare('INSERT OR REPLACE INTO dropped VALUES (?, ?)');
+  const dropHead = db.prepare('DELETE FROM heads WHERE stream = ?');
 
-  const due = db.prepare<[number], string>('SELECT stream FROM reviews WHERE due <= ?').pluck();
-  const setReview = db.prepare<[string, number]>(
+  const due = query<{ stream: string }>(db, 'SELECT stream FROM reviews WHERE due <= ?');
+  const setReview = db.prepare(
     'INSERT INTO reviews VALUES (?, ?) ON CONFLICT DO UPDATE SET due = excluded.due WHERE due <> excluded.due',
   );
-  const dropReview = db.prepare<[string]>('DELETE FROM reviews WHERE stream = ?');
+  const dropReview = db.prepare('DELETE FROM reviews WHERE stream = ?');
 
   /** A corrupt head is rebuilt from the stream's last row. It counts as used just now, so a corrupt date deletes nothing. */
   function headOf(stream: string): Required<Head> | undefined {
@@ -98,9 +98,7 @@ export function sqliteStore(
     return 'kept';
   }
 
-  // Runs as an immediate transaction: no other write comes between reading and setting a head. Any error rolls
-  // everything back.
-  const commit = db.transaction((appends: readonly Append[]) =>
+  const commit = transaction(db, (appends: readonly Append[]) =>
     appendInGroups(appends, (stream) => headOf(stream)?.length ?? 0, append),
   );
 
@@ -134,7 +132,7 @@ export function sqliteStore(
   }
 
   /** Removes the stream, even a damaged one, so that it can start again. Its rows are erased later, in batches. */
-  const remove = db.transaction((stream: string) => {
+  const remove = transaction(db, (stream: string) => {
     const found = headOf(stream);
     if (found !== undefined) drop.run(found.last, stream);
     dropHead.run(stream);
@@ -142,14 +140,14 @@ export function sqliteStore(
     names.clear(stream);
   });
 
-  const setDue = db.transaction((streams: readonly string[], moment: number) => {
+  const setDue = transaction(db, (streams: readonly string[], moment: number) => {
     for (const stream of streams) {
       if (moment === Infinity) dropReview.run(stream);
       else setReview.run(stream, Math.ceil(moment));
     }
   });
 
-  const setNames = db.transaction((stream: string, all: ReadonlyMap<string, string>) => {
+  const setNames = transaction(db, (stream: string, all: ReadonlyMap<string, string>) => {
     names.clear(stream);
     for (const [member, name] of all) names.set(stream, member, name);
   });
@@ -157,40 +155,33 @@ export function sqliteStore(
   const namesIn = (stream: string, intact: boolean): ReadonlyMap<string, string> =>
     new Map(names.rowsOf(stream).flatMap((one) => (isIntactName(one) === intact ? [[one.member, one.name]] : [])));
 
-  // better-sqlite3 is synchronous; what it throws becomes a rejection.
-  const asPromise = <T>(work: () => T): Promise<T> =>
-    new Promise((resolve) => {
-      resolve(work());
-    });
-
   /** Runs a write that leaves old data in the file, and schedules the erasure of that data. */
   const withErasure = (work: () => unknown): Promise<void> =>
-    asPromise(() => {
+    Promise.try(() => {
       work();
       eraser.soon();
     });
 
   return {
     commit: (appends) =>
-      asPromise(() => {
+      Promise.try(() => {
         checkAppends(appends);
-        return commit.immediate(appends);
+        return commit(appends);
       }),
     read: (stream, after = 0) =>
-      asPromise(() => {
+      Promise.try(() => {
         try {
           return read(stream, after);
         } catch (error) {
           if (error instanceof DamagedStream && isKey(stream)) return readKey(stream);
-          const { code = '', message } = error as { readonly code?: string; readonly message: string };
-          throw CORRUPT.test(code) ? damaged(stream, message) : error;
+          throw CORRUPT.test(errorCode(error) ?? '') ? damaged(stream, (error as Error).message) : error;
         }
       }),
-    idleSince: (moment) => asPromise(() => idle.all(moment).map(({ stream }) => stream)),
-    dueBy: (moment) => asPromise(() => due.all(moment)),
-    setDue: (streams, moment) => asPromise(() => setDue.immediate(streams, moment)),
+    idleSince: (moment) => Promise.try(() => idle.all(moment).map(({ stream }) => stream)),
+    dueBy: (moment) => Promise.try(() => due.all(moment).map(({ stream }) => stream)),
+    setDue: (streams, moment) => Promise.try(() => setDue(streams, moment)),
     lengths: (streams) =>
-      asPromise(
+      Promise.try(
         () =>
           new Map(
             streams.flatMap((stream) => {
@@ -199,16 +190,16 @@ export function sqliteStore(
             }),
           ),
       ),
-    lastAt: (stream) => asPromise(() => headOf(stream)?.at ?? null),
-    remove: (stream) => withErasure(() => remove.immediate(stream)),
+    lastAt: (stream) => Promise.try(() => headOf(stream)?.at ?? null),
+    remove: (stream) => withErasure(() => remove(stream)),
     setName: (stream, member, name) => withErasure(() => names.set(stream, member, name)),
-    setNames: (stream, all) => withErasure(() => setNames.immediate(stream, all)),
-    names: (stream) => asPromise(() => namesIn(stream, true)),
-    damagedNames: (stream) => asPromise(() => namesIn(stream, false)),
+    setNames: (stream, all) => withErasure(() => setNames(stream, all)),
+    names: (stream) => Promise.try(() => namesIn(stream, true)),
+    damagedNames: (stream) => Promise.try(() => namesIn(stream, false)),
     forgetName: (stream, member) => withErasure(() => names.forget(stream, member)),
-    scrub: () => asPromise(names.scrub),
+    scrub: () => Promise.try(names.scrub),
     close: () =>
-      asPromise(() => {
+      Promise.try(() => {
         eraser.stop();
         try {
           names.saveScrub();

@@ -4,6 +4,7 @@ import { createBirpc, type BirpcReturn } from 'birpc';
 import { DamagedStream, type ServerStore } from '#shared/host/base/store.ts';
 import { threadChannel } from '../system/thread-channel.ts';
 import type { OnDamage } from './correct-row.ts';
+import { errorCode } from './sqlite.ts';
 import { repairFile, type FileRepair } from './sqlite-repair.ts';
 import { sqliteStore } from './sqlite-store.ts';
 import { chunksOf, packError, type Chunk } from './thread-messages.ts';
@@ -49,7 +50,7 @@ function open(file: string, onDamage: OnDamage): StoreThread {
 }
 
 const isDamage = (error: unknown): boolean =>
-  error instanceof DamagedStream || /^SQLITE_(CORRUPT|NOTADB)/.test((error as { readonly code?: string }).code ?? '');
+  error instanceof DamagedStream || /^SQLITE_(CORRUPT|NOTADB)/.test(errorCode(error) ?? '');
 
 const withPackedErrors =
   (file: string, serve: (...args: unknown[]) => unknown) =>

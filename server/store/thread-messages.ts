@@ -1,5 +1,6 @@
 /** What passes between the server and the store's thread: streams in chunks, and errors. */
 import { DamagedStream, type StoredChunk } from '#shared/host/base/store.ts';
+import { errorCode } from './sqlite.ts';
 
 /** A part of a long stream. It is a few long strings, so it unpacks fast. */
 export interface Chunk {
@@ -42,13 +43,12 @@ interface Details {
 
 /** Wraps an error for the other thread, which can receive only a plain Error. It also takes the failed call's arguments. */
 export function packError(error: unknown, [stream]: readonly unknown[]): Error {
-  const { message, code } = error as { readonly message: string; readonly code?: string };
   const cause: Details = {
     kind: error instanceof DamagedStream ? 'damaged' : error instanceof RangeError ? 'range' : 'other',
-    code,
+    code: errorCode(error),
     stream: typeof stream === 'string' ? stream : undefined,
   };
-  return new Error(message, { cause });
+  return new Error((error as Error).message, { cause });
 }
 
 const isDetails = (cause: unknown): cause is Details => cause instanceof Object && 'kind' in cause;

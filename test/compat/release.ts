@@ -46,7 +46,7 @@ export async function loadRelease(name: string): Promise<ReleaseCode> {
   for (const folder of [source, output]) fs.mkdirSync(folder);
   execFileSync('git', ['archive', '--output', `${source}.tar`, name], { cwd: root });
   execFileSync('tar', ['-xf', `${source}.tar`, '-C', source]);
-  fs.symlinkSync(path.join(root, 'node_modules'), path.join(source, 'node_modules'));
+  execFileSync('npm', ['ci', '--ignore-scripts'], { cwd: source });
   // Just enough of a browser and of Svelte for the page's export and progress modules.
   const browser = {
     navigator: { language: 'en' },

@@ -1,8 +1,8 @@
 /** A disk that has changed one digit of an order. */
 import path from 'node:path';
-import Database from 'better-sqlite3';
 import { pino } from 'pino';
 import { expect, test } from 'vitest';
+import { connect } from '#server/store/sqlite.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { LivePlayer } from '../support/live-player.ts';
@@ -22,7 +22,7 @@ test('a game whose stored order was altered is refused as damaged and logged, an
   const { session } = damaged.host;
   for (const table of [damaged, other]) table.close();
   await before.close();
-  const db = new Database(file);
+  const db = connect(file);
   const change = db.prepare(`UPDATE log SET lines = replace(lines, '"06:00"', '"07:00"')
     WHERE stream = ? AND lines LIKE '%"ordered"%'`);
   expect(change.run(`session/${session}`).changes).toBe(1);

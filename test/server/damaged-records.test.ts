@@ -1,11 +1,11 @@
 /** Damage to what is stored beside the logs: records, names, caches, heads and keys. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'better-sqlite3';
 import { Client } from 'pg';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { backupCommand, restoreCommand } from '#server/commands/backup.ts';
 import { linkKeyLoader } from '#server/http/signed-link.ts';
+import { connect } from '#server/store/sqlite.ts';
 import { damageLogger } from '#server/store/correct-row.ts';
 import { databaseFileIn, openDataFolder } from '#server/store/open-data-folder.ts';
 import { openPostgres } from '#server/store/open-postgres.ts';
@@ -39,11 +39,8 @@ function inSqlite(file = databaseFileIn(temporaryFolder())) {
       return Promise.resolve(sqliteStore(file, Date.now, damageLogger(log)));
     },
     sql: (text) => {
-      const db = new Database(file);
-      const statement = db.prepare(text);
-      const rows = statement.reader ? statement.all() : statement.run();
-      db.close();
-      return Promise.resolve(rows);
+      using db = connect(file);
+      return Promise.resolve(db.prepare(text).all());
     },
   };
 }

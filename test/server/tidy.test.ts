@@ -1,8 +1,8 @@
 /** What is deleted leaves the file: soon, and in steps between which others are served. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { connect, pragma } from '#server/store/sqlite.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { eventually } from '../support/eventually.ts';
 import { startServer } from '../support/live-server.ts';
@@ -49,7 +49,7 @@ test('a name that is forgotten or replaced is gone from the disk within a minute
 test('a long game is deleted in small steps, and its space comes back', async () => {
   vi.useFakeTimers();
   const { store, db } = openWithConnection(file);
-  const rows = db.prepare<[], number>(`SELECT count(*) FROM log WHERE stream = 'long'`).pluck();
+  const rows = db.prepare(`SELECT count(*) AS count FROM log WHERE stream = 'long'`);
   const length = 5000;
   await store.commit(Array.from({ length }, (_, after) => append('long', after)));
   await store.commit([append('other', 0)]);
@@ -61,11 +61,11 @@ test('a long game is deleted in small steps, and its space comes back', async ()
 
   let steps = 0;
   for (let left = length + 1; left > 1; steps += 1) {
-    expect(rows.get()).toBe(left);
+    expect(rows.get().count).toBe(left);
     await vi.advanceTimersToNextTimerAsync();
     expect(await store.commit([append('other', steps + 1)])).toEqual(['kept']);
-    expect(left - (rows.get() ?? 0)).toBeLessThanOrEqual(500);
-    left = rows.get() ?? 0;
+    expect(left - (rows.get().count ?? 0)).toBeLessThanOrEqual(500);
+    left = rows.get().count ?? 0;
   }
   await vi.advanceTimersByTimeAsync(MINUTE);
   expect(statSync(file).size).toBeLessThan(size / 4);
@@ -91,15 +91,15 @@ test('an older database file gets incremental auto-vacuum, and keeps its data', 
   const before = sqliteStore(file);
   await before.commit([append('a', 0, 3)]);
   await before.close();
-  const db = new Database(file);
-  db.pragma('journal_mode = DELETE');
-  db.pragma('auto_vacuum = NONE');
+  const db = connect(file);
+  db.exec('PRAGMA journal_mode = DELETE');
+  db.exec('PRAGMA auto_vacuum = NONE');
   db.exec('VACUUM');
-  expect(db.pragma('auto_vacuum', { simple: true })).toBe(0);
+  expect(pragma(db, 'auto_vacuum')).toBe(0);
   db.close();
   const opened = openWithConnection(file);
-  expect(opened.db.pragma('auto_vacuum', { simple: true })).toBe(2);
-  expect(opened.db.pragma('journal_mode', { simple: true })).toBe('wal');
+  expect(pragma(opened.db, 'auto_vacuum')).toBe(2);
+  expect(pragma(opened.db, 'journal_mode')).toBe('wal');
   expect(await linesOf(opened.store, 'a')).toHaveLength(3);
   await opened.store.close();
 });

@@ -6,6 +6,7 @@
  */
 import { once } from 'node:events';
 import { writeSync } from 'node:fs';
+import { errorCode } from '#server/store/sqlite.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 
 const [, , file = '', writer = '', streams = '', commits = ''] = process.argv;
@@ -23,7 +24,7 @@ async function tryToAppend(after: number): Promise<boolean> {
   try {
     return (await store.commit(appends)).every((kept) => kept === 'kept');
   } catch (error) {
-    if ((error as { code?: string }).code === 'SQLITE_BUSY') return false;
+    if (errorCode(error) === 'SQLITE_BUSY') return false;
     throw error;
   }
 }

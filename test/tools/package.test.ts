@@ -1,7 +1,17 @@
 /** The installed package. The Dockerfile's instructions build, pack and install it in empty folders. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -102,10 +112,11 @@ test.runIf(isInstalled('PostgreSQL'))(
   },
 );
 
-test('the package can be published, and depends only on the SQLite driver', () => {
-  const manifest = JSON.parse(read('package.json'));
-  expect(manifest).not.toHaveProperty('private');
-  expect(Object.keys(manifest.dependencies)).toEqual(['better-sqlite3']);
+test('the package can be published, and installs no other package and no native code', () => {
+  expect(JSON.parse(read('package.json'))).not.toHaveProperty('private');
+  const cwd = path.join(folder, 'build/build/app/node_modules');
+  expect(globSync('*', { cwd })).toEqual(['three-armies']);
+  expect(globSync('**/{node_modules,*.node}', { cwd })).toEqual([]);
 });
 
 /** `npm install git+file://…`, from a repository that holds the working tree and no build. Returns the executable. */

@@ -31,10 +31,3 @@ test.each([
 ])('in a clone, npm %s with %o prints the expected output', (command, env, printed) => {
   expect(npmInClone(command, env)).toMatch(printed);
 });
-
-test('the locked SQLite driver installs without node-gyp', () => {
-  const { packages } = JSON.parse(readFileSync(path.join(ROOT, 'package-lock.json'), 'utf8'));
-  const { gypfile, hasInstallScript } = packages['node_modules/better-sqlite3'];
-  expect(gypfile, 'Put "gypfile": false back into its entry in package-lock.json').toBe(false);
-  expect(hasInstallScript).toBeUndefined();
-});

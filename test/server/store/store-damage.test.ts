@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'better-sqlite3';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { connect, pragma } from '#server/store/sqlite.ts';
 import { SCHEMA_VERSION } from '#server/store/sqlite-file.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { openWithConnection } from '../../support/sqlite-connection.ts';
@@ -15,7 +15,7 @@ beforeEach(() => {
 
 /** Does something to the file behind the store's back. */
 function tamper(sql: string): void {
-  const db = new Database(file);
+  const db = connect(file);
   db.exec(sql);
   db.close();
 }
@@ -68,6 +68,7 @@ describe('a damaged stream', () => {
     ['a part is of another stream', `UPDATE log SET stream = 'b' WHERE ${PART}`],
     ['a part leads to itself', `UPDATE log SET prev = id WHERE ${PART}`],
     ['a part leads nowhere', `UPDATE log SET prev = 1000 WHERE ${PART}`],
+    ['a part leads beyond 2⁵³', `UPDATE log SET prev = 1 << 62 WHERE ${PART}`],
     ['the parts before are cut off', `UPDATE log SET prev = NULL WHERE ${PART}`],
   ])('when %s, reading fails with the stream’s name, and another stream is still readable', async (_what, sql) => {
     tamper(sql);
@@ -81,6 +82,7 @@ describe('a damaged stream', () => {
   test.each([
     ['is longer than its parts', 'length = 7'],
     ['seems empty', 'length = 0'],
+    ['has a length above 2⁵³', 'length = 1 << 62'],
     ['ends in another stream', 'last = (SELECT max(id) FROM log)'],
   ])(
     'a head (the stream’s index row) that %s is rebuilt before the stream is read or appended to',
@@ -94,6 +96,13 @@ describe('a damaged stream', () => {
       await store.close();
     },
   );
+
+  test('a text that has turned into a blob is still read', async () => {
+    tamper(`UPDATE log SET lines = CAST(lines AS BLOB) WHERE ${PART}`);
+    const store = sqliteStore(file);
+    expect(await linesOf(store, 'a')).toEqual([0, 1, 2, 3, 4, 5].map((at) => lineAt('a', at)));
+    await store.close();
+  });
 
   test('an old row without a checksum is read, unless it is not valid JSON', async () => {
     tamper('UPDATE log SET sum = NULL');
@@ -110,9 +119,9 @@ describe('a damaged stream', () => {
     const { store: whole, db } = openWithConnection(file);
     await whole.commit([append('c', 0, 1000)]);
     const [{ pageno = 0 } = {}] = db
-      .prepare<[], { pageno: number }>(`SELECT pageno FROM dbstat WHERE name = 'log' AND pagetype = 'leaf'`)
+      .prepare(`SELECT pageno FROM dbstat WHERE name = 'log' AND pagetype = 'leaf'`)
       .all();
-    const size = Number(db.pragma('page_size', { simple: true }));
+    const size = Number(pragma(db, 'page_size'));
     await whole.close();
     const bytes = readFileSync(file);
     bytes.fill(0xa5, (pageno - 1) * size, pageno * size);

@@ -2,6 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { pragma } from '#server/store/sqlite.ts';
 import { repairFile } from '#server/store/sqlite-repair.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { DamagedStream, type Store } from '#shared/host/base/store.ts';
@@ -41,9 +42,9 @@ test(`seed ${SEED}: with a byte corrupted in each of ${FLIPS} places, no altered
   const { store: first, db } = openWithConnection(file);
   for (let after = 0; after < LENGTH; after += 1) await grow(first, STREAMS, after);
   for (const stream of STREAMS) await first.setName(stream, 'm1', `Ann of ${stream}`);
-  const pagesOf = db.prepare<[string], number>('SELECT pageno FROM dbstat WHERE name = ?').pluck();
-  const tables = ['log', 'heads', 'names'].map((table) => pagesOf.all(table));
-  const size = Number(db.pragma('page_size', { simple: true }));
+  const pagesOf = db.prepare('SELECT pageno FROM dbstat WHERE name = ?');
+  const tables = ['log', 'heads', 'names'].map((table) => pagesOf.all(table).map(({ pageno }) => pageno));
+  const size = Number(pragma(db, 'page_size'));
   const whole = new Map<string, string | null>();
   for (const stream of STREAMS) whole.set(stream, await textOf(first, stream));
   await first.close();
@@ -88,8 +89,8 @@ test('a stream’s index row whose columns were shifted by corruption is not mis
   const file = path.join(temporaryFolder(), 'games.db');
   const { store: first, db } = openWithConnection(file);
   for (let after = 0; after < 3; after += 1) await grow(first, STREAMS, after);
-  const page = db.prepare("SELECT pageno FROM dbstat WHERE name = 'heads'").pluck().get();
-  const size = db.pragma('page_size', { simple: true });
+  const page = db.prepare("SELECT pageno FROM dbstat WHERE name = 'heads'").get().pageno;
+  const size = pragma(db, 'page_size');
   await first.close();
   const bytes = readFileSync(file);
 
@@ -112,8 +113,8 @@ test('repair keeps a stream when the pointer to its index row is corrupted and l
   const file = path.join(temporaryFolder(), 'games.db');
   const { store: first, db } = openWithConnection(file);
   await grow(first, STREAMS, 0);
-  const page = db.prepare("SELECT pageno FROM dbstat WHERE name = 'heads'").pluck().get();
-  const size = db.pragma('page_size', { simple: true });
+  const page = db.prepare("SELECT pageno FROM dbstat WHERE name = 'heads'").get().pageno;
+  const size = pragma(db, 'page_size');
   await first.close();
 
   // A leaf page has a header of eight bytes, and then two bytes that point to each row.

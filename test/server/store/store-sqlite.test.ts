@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'better-sqlite3';
+import type { DatabaseSync } from 'node:sqlite';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { connect, errorCode, pragma } from '#server/store/sqlite.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { openWithConnection } from '../../support/sqlite-connection.ts';
 import { append, linesOf, storeContract } from '../../support/store-contract.ts';
@@ -43,7 +44,7 @@ describe('the file', () => {
     await before.setName('a', 'm1', 'Ann');
     const kept = await before.read('a');
     await before.close();
-    const db = new Database(file);
+    const db = connect(file);
     db.exec('ALTER TABLE heads DROP COLUMN sum; ALTER TABLE names DROP COLUMN sum');
     db.exec(`${sql}; PRAGMA user_version = ${version}`);
     db.close();
@@ -59,8 +60,8 @@ describe('the file', () => {
 
   test('flushes every commit to the disk', async () => {
     const { store, db } = openWithConnection(file);
-    expect(db.pragma('journal_mode', { simple: true })).toBe('wal');
-    expect(db.pragma('synchronous', { simple: true })).toBe(2);
+    expect(pragma(db, 'journal_mode')).toBe('wal');
+    expect(pragma(db, 'synchronous')).toBe(2);
     await store.close();
   });
 
@@ -101,11 +102,11 @@ describe('the file', () => {
 });
 
 describe('a store that refuses to write', () => {
-  const pages = (db: Database.Database) => Number(db.pragma('page_count', { simple: true }));
+  const pages = (db: DatabaseSync) => Number(pragma(db, 'page_count'));
 
   interface Fault {
-    readonly begin: (db: Database.Database) => unknown;
-    readonly end: (db: Database.Database) => unknown;
+    readonly begin: (db: DatabaseSync) => unknown;
+    readonly end: (db: DatabaseSync) => unknown;
     readonly code: string;
   }
 
@@ -113,16 +114,16 @@ describe('a store that refuses to write', () => {
     [
       'the disk is full',
       {
-        begin: (db) => db.pragma(`max_page_count = ${pages(db) + 3}`),
-        end: (db) => db.pragma('max_page_count = 100000'),
+        begin: (db) => db.exec(`PRAGMA max_page_count = ${pages(db) + 3}`),
+        end: (db) => db.exec('PRAGMA max_page_count = 100000'),
         code: 'SQLITE_FULL',
       },
     ],
     [
       'it may only be read',
       {
-        begin: (db) => db.pragma('query_only = ON'),
-        end: (db) => db.pragma('query_only = OFF'),
+        begin: (db) => db.exec('PRAGMA query_only = ON'),
+        end: (db) => db.exec('PRAGMA query_only = OFF'),
         code: 'SQLITE_READONLY',
       },
     ],
@@ -132,8 +133,8 @@ describe('a store that refuses to write', () => {
     await store.commit([append('a', 0, 2)]);
     begin(db);
     const many = [append('a', 2), append('b', 0), append('c', 0, 2000)];
-    await expect(store.commit(many)).rejects.toMatchObject({ code });
-    await expect(store.commit(many)).rejects.toMatchObject({ code });
+    expect(await store.commit(many).catch(errorCode)).toBe(code);
+    expect(await store.commit(many).catch(errorCode)).toBe(code);
     expect(await linesOf(store, 'a')).toEqual(append('a', 0, 2).lines);
     expect(await store.read('b')).toEqual([]);
     expect(await store.read('c')).toEqual([]);
@@ -149,16 +150,16 @@ describe('a store that refuses to write', () => {
 
   test('rejects a commit while another process locks the file, and accepts it afterwards', async () => {
     const { store, db } = openWithConnection(file);
-    const other = new Database(file);
+    const other = connect(file);
     other.exec('BEGIN IMMEDIATE');
-    await expect(store.commit([append('a', 0)])).rejects.toMatchObject({ code: 'SQLITE_BUSY' });
-    await expect(store.setName('a', 'm1', 'Ann')).rejects.toMatchObject({ code: 'SQLITE_BUSY' });
+    expect(await store.commit([append('a', 0)]).catch(errorCode)).toBe('SQLITE_BUSY');
+    expect(await store.setName('a', 'm1', 'Ann').catch(errorCode)).toBe('SQLITE_BUSY');
     expect(await store.read('a')).toEqual([]);
     other.exec('ROLLBACK');
     other.close();
     expect(await store.commit([append('a', 0)])).toEqual(['kept']);
     // Nobody is served while it waits for the lock.
-    expect(db.pragma('busy_timeout', { simple: true })).toBeLessThanOrEqual(500);
+    expect(pragma(db, 'busy_timeout')).toBeLessThanOrEqual(500);
     await store.close();
   });
 });

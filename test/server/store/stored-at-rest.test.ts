@@ -1,7 +1,7 @@
 /** What a large SQLite file costs, and how its damage is still found. */
 import { closeSync, openSync, statSync, utimesSync, writeFileSync, writeSync } from 'node:fs';
-import Database from 'better-sqlite3';
 import { describe, expect, test } from 'vitest';
+import { connect } from '#server/store/sqlite.ts';
 import { backUp } from '#server/store/backup.ts';
 import { databaseFileIn, openDataFolder } from '#server/store/open-data-folder.ts';
 import { closeSeal, isSealed } from '#server/store/sqlite-seal.ts';
@@ -28,8 +28,8 @@ async function largeFolder() {
   const lines = [JSON.stringify('x'.repeat(36_000_000))];
   await store.commit([append('game', 0, 3), { stream: 'bulk', after: 0, lines, commands: [] }]);
   await store.close();
-  const db = new Database(file, { readonly: true });
-  const page = db.prepare(`SELECT pageno FROM dbstat WHERE name = 'heads'`).pluck().get();
+  const db = connect(file, { readOnly: true });
+  const page = db.prepare(`SELECT pageno FROM dbstat WHERE name = 'heads'`).get().pageno;
   db.close();
   function damage() {
     const handle = openSync(file, 'r+');

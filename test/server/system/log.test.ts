@@ -1,7 +1,7 @@
 /** What whoever runs the server reads when something goes wrong. */
 import path from 'node:path';
-import Database from 'better-sqlite3';
 import { expect, test } from 'vitest';
+import { connect } from '#server/store/sqlite.ts';
 import { storeInThread } from '#server/store/store-in-thread.ts';
 import { newLog } from '#server/system/log.ts';
 import { eventually } from '../../support/eventually.ts';
@@ -16,7 +16,7 @@ test('a store error is logged with its message and its stream', async () => {
   const server = await startServer({ store: await storeInThread(file), log });
   const host = await new LivePlayer(server.origin, 'host').open();
   const breakDown = (sql: string): void => {
-    const db = new Database(file);
+    const db = connect(file);
     db.exec(sql);
     db.close();
   };

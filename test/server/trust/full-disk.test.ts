@@ -2,6 +2,7 @@
 import { copyFileSync, mkdirSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { pragma } from '#server/store/sqlite.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import type { Store } from '#shared/host/base/store.ts';
@@ -24,7 +25,7 @@ test('a full disk loses no acknowledged move and stores none in part, and the ga
   const server = await startServer({ store });
   const { host, at, close } = await seatTable(server);
   const officer = at('P1');
-  db.pragma(`max_page_count = ${Number(db.pragma('page_count', { simple: true })) + 8}`);
+  db.exec(`PRAGMA max_page_count = ${Number(pragma(db, 'page_count')) + 8}`);
 
   const acknowledged = new Set<number>();
   const acts = Array.from({ length: ACTS }, async (_, i) => {
@@ -48,7 +49,7 @@ test('a full disk loses no acknowledged move and stores none in part, and the ga
   for (const n of before) expect(sentBy(events, 'P1', n), `prepare ${n}`).toBe(1);
   expect(events.map(({ seq }) => seq)).toEqual(events.map((_, i) => i + 1));
 
-  db.pragma('max_page_count = 100000');
+  db.exec('PRAGMA max_page_count = 100000');
   await Promise.all(acts);
   await host.until(() => host.room?.stalled === false, 'the disk with more room');
   await officer.do({ type: 'prepare', to: ['A2'], n: Math.max(...acknowledged) + 1 });

@@ -6,12 +6,12 @@
 import { mkdirSync } from 'node:fs';
 import { createServer } from 'node:http';
 import path from 'node:path';
-import Database from 'better-sqlite3';
 import { Server, type ServerOptions, type Socket } from 'socket.io';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { BatchingServer } from '#server/socket/batching-websocket.ts';
 import { parser } from '#server/socket/packet-encoder.ts';
 import { WATCHER } from './contender.ts';
+import { connect, transaction } from '#server/store/sqlite.ts';
 
 const server = createServer();
 
@@ -68,13 +68,13 @@ function relayOnSocketIo(options: Partial<ServerOptions>, gate: Gate): void {
 /** Flushes the letters of each turn of the event loop in one transaction, as durably as the server does. */
 function groupCommitIn(folder: string): Gate {
   mkdirSync(folder, { recursive: true });
-  const db = new Database(path.join(folder, 'letters.sqlite'));
-  db.pragma('journal_mode = WAL');
-  db.pragma('synchronous = FULL');
+  const db = connect(path.join(folder, 'letters.sqlite'));
+  db.exec('PRAGMA journal_mode = WAL');
+  db.exec('PRAGMA synchronous = FULL');
   db.exec('CREATE TABLE letters (id INTEGER PRIMARY KEY, board TEXT NOT NULL, letter TEXT NOT NULL)');
-  const insert = db.prepare<[string, string]>('INSERT INTO letters (board, letter) VALUES (?, ?)');
+  const insert = db.prepare('INSERT INTO letters (board, letter) VALUES (?, ?)');
   const waiting: Parameters<Gate>[] = [];
-  const store = db.transaction(() => {
+  const store = transaction(db, () => {
     for (const [board, letter] of waiting) insert.run(board, JSON.stringify(letter));
   });
   function commit(): void {
