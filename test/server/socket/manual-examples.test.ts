@@ -6,10 +6,12 @@ import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
 import { LiveStudent } from '../../support/live-class.ts';
+import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const ROOT = path.join(import.meta.dirname, '../../..');
+const DASHBOARD = /^Dashboard: .*\/desk\/(\w+)#(.+)$/m;
 
 let server: LiveServer;
 beforeEach(async () => {
@@ -46,7 +48,7 @@ test('the first move is answered with a promise', async () => {
 test('a script sets up a class, and another reads the mark of the student who has done the homework', async () => {
   const run = save(examplesIn('scripting-a-class'));
   const printed = await run('set-up.mjs');
-  const [, code, token] = /^Dashboard: .*\/desk\/(\w+)#(.+)$/m.exec(printed);
+  const [, code, token] = DASHBOARD.exec(printed);
   const [, link] = new RegExp(`^Ada Lovelace: .*/class/${code}#(.+)$`, 'm').exec(printed);
 
   const ada = new LiveStudent(server.origin, 'Ada');
@@ -69,4 +71,24 @@ test('a script sets up a class, and another reads the mark of the student who ha
   expect(await run('marks.mjs', code, token)).toBe(
     `Ada Lovelace, homework_1: ${understanding}\nLi Wei, homework_1: pending\n`,
   );
+});
+
+test('the script that reads marks prints an override, an excuse and unassigned homework as the gradebook shows them', async () => {
+  const run = save(examplesIn('scripting-a-class'));
+  const [, code, token] = DASHBOARD.exec(await run('set-up.mjs'));
+
+  const instructor = new LivePlayer(server.origin, 'instructor');
+  await instructor.request('enterClass', { code, token });
+  const command = { type: 'assign', title: null, until: null, lesson: 'crossing', own: false, records: ['r1'] };
+  await instructor.request('teach', { id: 'second-homework', command });
+  for (const [record, adjustment] of Object.entries({ r1: { understanding: 55 }, r2: { excused: true } }))
+    await instructor.request('records', { command: { type: 'adjust', record, columns: ['homework_1'], adjustment } });
+  instructor.close();
+
+  expect((await run('marks.mjs', code, token)).trim().split('\n')).toEqual([
+    'Ada Lovelace, homework_1: 55',
+    'Ada Lovelace, homework_2: pending',
+    'Li Wei, homework_1: excused',
+    'Li Wei, homework_2: unassigned',
+  ]);
 });
