@@ -1,6 +1,7 @@
 /**
- * Visits every reachable state of Gray and Lamport's TwoPhase, and checks the referee against it (docs/reference/two-phase-commit.md,
- * "Verification"). The model is written from the TLA+ specification and knows nothing of the rules.
+ * Visits every reachable state of Gray and Lamport's TwoPhase, and checks the referee against it. The model is written from
+ * the TLA+ specification and knows nothing of the rules. With three resource managers it has 288 states, the count published for TLC.
+ * Raids, `no` and `ask` are outside it, so random games check those against a second referee.
  */
 import { acceptorsOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { ProtocolAct } from '#shared/protocols/two-phase-commit/events.ts';

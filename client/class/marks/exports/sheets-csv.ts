@@ -1,4 +1,4 @@
-/** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/reference/exports.md lists the columns. */
+/** Exports progress sheets as CSV, with a row per lesson played and per rule broken. */
 import type { SheetView } from '#shared/class/marks/progress-sheets-part.ts';
 import { selectableProtocols, type Outlined } from '#shared/engine/game/outline.ts';
 import { csvText } from '../../base/csv-text.ts';
