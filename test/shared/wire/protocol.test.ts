@@ -38,11 +38,9 @@ const documented = [
 ];
 
 test('the public requests are those for playing in a room, scripting a class and sharing a replay', () => {
-  expect(documented.map(([name]) => name)).toEqual([
-    ...['open', 'look', 'join', 'enter', 'arrange', 'act', 'record', 'claim', 'answerClaim'],
-    ...['openClass', 'enterClass', 'teach', 'roster', 'records', 'links', 'gradebook'],
-    ...['shares', 'shared'],
-  ]);
+  const inRoom = ['open', 'look', 'join', 'enter', 'arrange', 'act', 'record', 'claim', 'answerClaim'];
+  const inClass = ['openClass', 'enterClass', 'teach', 'roster', 'records', 'links', 'gradebook'];
+  expect(documented.map(([name]) => name)).toEqual([...inRoom, ...inClass, 'shares', 'shared']);
 });
 
 test.each(documented)(
