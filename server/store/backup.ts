@@ -5,13 +5,13 @@ import { backup } from 'node:sqlite';
 import { isDamagedRecord } from '#shared/class/people/records/stored-records.ts';
 import { isCache } from '#shared/host/base/stream-names.ts';
 import { BEYOND_REPAIR } from './correct-row.ts';
-import { lockFolder } from './folder-lock.ts';
+import { lockForCommand } from './folder-lock.ts';
 import { databaseFileIn } from './open-data-folder.ts';
 import { isIntactRow, isIntactHead, type Head, type StreamRow } from './row-checksum.ts';
-import { connect, pragma, query } from './sqlite.ts';
+import { connect, connectToRead, pragma, query } from './sqlite.ts';
 import { SCHEMA_VERSION } from './sqlite-file.ts';
 import { checkedNames } from './sqlite-names.ts';
-import { createPrivateFile, makeDataPrivate, PRIVATE_FILE } from '../system/private-files.ts';
+import { createPrivateFile, PRIVATE_FILE } from '../system/private-files.ts';
 import { wallDate } from '../system/system-clock.ts';
 import { noteRestore } from './heartbeat-file.ts';
 
@@ -26,7 +26,6 @@ export async function backUp(folder: string, file: string): Promise<string | nul
     return `There are no games in ${folder}. If they are stored elsewhere, name the folder with --data.`;
   const part = `${file}.part`;
   try {
-    makeDataPrivate(folder);
     rmSync(part, { force: true });
     createPrivateFile(part);
     await copyDatabase(source, part);
@@ -39,7 +38,7 @@ export async function backUp(folder: string, file: string): Promise<string | nul
 }
 
 async function copyDatabase(source: string, target: string): Promise<void> {
-  using db = connect(source, { readOnly: true });
+  using db = connectToRead(source);
   await backup(db, target, { rate: ALL_PAGES });
   using copy = connect(target);
   // Turns off WAL mode, so that opening the backup needs no second file.
@@ -77,7 +76,7 @@ export function restoreBackup(folder: string, file: string): RestoreResult | str
   const fault = faultIn(file);
   if (fault !== null) return `${file} ${fault}`;
   try {
-    const lock = lockFolder(folder);
+    const lock = lockForCommand(databaseFileIn(folder));
     if (!lock.ok) return `A server is using ${folder} (${lock.holder}). Stop it first.`;
     try {
       noteRestore(folder);

@@ -4,8 +4,9 @@
  */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { createPrivateFile, makeDataPrivate, PRIVATE_FILE, PRIVATE_FOLDER } from '../system/private-files.ts';
+import { createPrivateFile, PRIVATE_FILE, PRIVATE_FOLDER } from '../system/private-files.ts';
 import { wallDate } from '../system/system-clock.ts';
+import { accessTo, handOver, makeDataPrivate } from './data-access.ts';
 import { connect, errorCode } from './sqlite.ts';
 
 /** Time to wait for a stopping server to release the lock. */
@@ -17,11 +18,31 @@ export type FolderLock =
   | { readonly ok: false; readonly holder: string };
 
 /** Creates the folder or makes it private, and locks it. Throws if the folder is not writable. */
-export function lockFolder(folder: string): FolderLock {
-  const holder = path.join(folder, 'server.pid');
-  const file = path.join(folder, 'server.lock');
+export function lockForServer(folder: string): FolderLock {
   mkdirSync(folder, { ...PRIVATE_FOLDER, recursive: true });
   makeDataPrivate(folder);
+  return lockFolder(folder);
+}
+
+/** Locks the database's folder, but leaves its mode alone. Releasing the lock hands the command's files over to the server. */
+export function lockForCommand(database: string): FolderLock {
+  const folder = path.dirname(database);
+  mkdirSync(folder, { ...PRIVATE_FOLDER, recursive: true });
+  const access = accessTo(database);
+  const lock = lockFolder(folder);
+  if (!lock.ok) return lock;
+  return {
+    ok: true,
+    release: () => {
+      handOver(folder, access);
+      lock.release();
+    },
+  };
+}
+
+function lockFolder(folder: string): FolderLock {
+  const holder = path.join(folder, 'server.pid');
+  const file = path.join(folder, 'server.lock');
   createPrivateFile(file);
   const lock = connect(file, { timeout: STOPPING_MS });
   try {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Log } from '#shared/host/base/deps.ts';
 import type { DiskUse, ServerStore } from '#shared/host/base/store.ts';
 import { damageLogger } from './correct-row.ts';
-import { lockFolder } from './folder-lock.ts';
+import { lockForCommand, lockForServer } from './folder-lock.ts';
 import { errorCode } from './sqlite.ts';
 import type { FileRepair } from './sqlite-repair.ts';
 import { storeInThread } from './store-in-thread.ts';
@@ -18,8 +18,8 @@ const ADVICE: readonly (readonly [RegExp, why: string, advice: string])[] = [
   [/^(ENOSPC|EDQUOT|SQLITE_(FULL|IOERR_(SHM|WRITE)))/, 'the disk is full', 'Free up some space'],
   [
     /^(EACCES|EPERM|EROFS|SQLITE_(READONLY|CANTOPEN|PERM))/,
-    'the folder is not writable',
-    'Give this user write permission',
+    'the folder or a file in it is not writable',
+    'Give this user write permission to the folder and its files',
   ],
   [/^(ENOTDIR|EEXIST)/, 'the path is a file, not a folder', 'Move the file'],
 ];
@@ -42,14 +42,14 @@ To start without your games instead, move ${databaseFileIn(folder)} and any -wal
   return `Cannot store games in ${folder}: ${why}.\n${next}`;
 }
 
-/** `ifInUse` is the advice for when a server has the folder. */
+/** A command passes `ifInUse`, its advice for when a server has the folder. */
 export async function openDataFolder(
   folder: string,
   log: Pick<Log, 'warn'>,
   ifInUse?: string,
 ): Promise<ServerStore | string> {
   try {
-    const lock = lockFolder(folder);
+    const lock = ifInUse === undefined ? lockForServer(folder) : lockForCommand(databaseFileIn(folder));
     if (!lock.ok) {
       const use = `Three Armies server is using ${folder}: ${lock.holder}.`;
       return ifInUse === undefined ? `Another ${use}\nStop that server, or ${ELSEWHERE}` : `A ${use}\n${ifInUse}`;
@@ -60,7 +60,10 @@ export async function openDataFolder(
         'the database file was corrupt; recovered the intact data into a new file and kept the original. If anything is missing, stop the server and restore a backup',
       );
     };
-    const store = await storeInThread(databaseFileIn(folder), onRepair, damageLogger(log));
+    const store = await storeInThread(databaseFileIn(folder), onRepair, damageLogger(log)).catch((error: unknown) => {
+      lock.release();
+      throw error;
+    });
     return {
       ...store,
       diskUse: () => diskUseIn(folder),

@@ -1,8 +1,9 @@
 /** The password that a server makes for itself, if its operator hasn't said who may start a class. */
+import { existsSync } from 'node:fs';
 import { randomIds } from '../system/random-ids.ts';
 import { isIntactRow, type StreamRow } from './row-checksum.ts';
 import { keyIn, storedKey, type KeyStore } from './stored-key.ts';
-import { connect, query } from './sqlite.ts';
+import { connectToRead, query } from './sqlite.ts';
 
 const STREAM = 'key/class-password';
 
@@ -13,8 +14,9 @@ export const storedPassword = (store: KeyStore): Promise<string> => storedKey(st
 
 /** Reads the password from an SQLite file that a running server may hold. Null unless it is there and intact. */
 export function passwordInFile(file: string): string | null {
+  if (!existsSync(file)) return null;
   try {
-    using db = connect(file, { readOnly: true });
+    using db = connectToRead(file);
     const row = query<StreamRow>(db, 'SELECT * FROM log WHERE stream = ? LIMIT 1').get(STREAM);
     return row !== undefined && isIntactRow(row) ? keyIn(row.lines) : null;
   } catch {

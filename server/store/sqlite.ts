@@ -1,9 +1,16 @@
 /** What our code needs on top of `node:sqlite`: typed rows that survive damage, transactions, and names for its errors. */
+import { existsSync } from 'node:fs';
 import { DatabaseSync, type DatabaseSyncOptions, type SQLInputValue, type SQLOutputValue } from 'node:sqlite';
 
 /** By default, a statement waits up to five seconds for a lock, because a server that is stopping may still hold the file. */
 export const connect = (file: string, options: DatabaseSyncOptions = {}): DatabaseSync =>
   new DatabaseSync(file, { timeout: 5000, ...options });
+
+/**
+ * For a command that reads a server's file, perhaps as another user. Where there is no write-ahead log, SQLite creates one that the
+ * server may not be able to open, and only a connection that can write removes it again.
+ */
+export const connectToRead = (file: string): DatabaseSync => connect(file, { readOnly: existsSync(`${file}-wal`) });
 
 /**
  * Damage can put any value into any column, and it is for the row's checksum to find that. So an integer above 2⁵³ is rounded,

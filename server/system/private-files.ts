@@ -1,6 +1,5 @@
 /** Keeps files with names, marks or working links from the machine's other users, whatever the umask is. */
-import { chmodSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
+import { chmodSync, existsSync, statSync, writeFileSync } from 'node:fs';
 
 export const PRIVATE_FOLDER = { mode: 0o700 } as const;
 export const PRIVATE_FILE = { mode: 0o600 } as const;
@@ -8,9 +7,7 @@ export const PRIVATE_FILE = { mode: 0o600 } as const;
 const OWNER_BITS = 0o700;
 const OTHERS_BITS = 0o077;
 /** Marks a folder such as /tmp, which all users share. */
-const STICKY_BIT = 0o1000;
-/** The database, the files that SQLite, a restore or a repair puts beside it, the lock and the heartbeat. */
-const DATA_FILE = /^(three-armies(-before-.*)?\.db|server\.(lock|pid|heartbeat))/;
+export const STICKY_BIT = 0o1000;
 
 /** SQLite would create a file that anyone can read. It gives a journal or a write-ahead log the mode of its database. */
 export function createPrivateFile(file: string): void {
@@ -26,10 +23,4 @@ export function makePrivate(file: string): void {
   } catch {
     // It is gone, it belongs to another user, as a mounted volume may, or its file system has no modes.
   }
-}
-
-/** Releases before 0.11.0 left a data folder's modes to the umask, and a copy of one may have any. */
-export function makeDataPrivate(folder: string): void {
-  makePrivate(folder);
-  for (const name of readdirSync(folder)) if (DATA_FILE.test(name)) makePrivate(path.join(folder, name));
 }

@@ -41,21 +41,23 @@ describe.skipIf(process.platform === 'win32')('modes', () => {
     expect(modesIn(folder)).toEqual(['700', '600']);
   });
 
-  test('a backup is private, and so is the folder that it was made from', async () => {
+  test('a backup is private, and leaves the folder that it was made from as it was', async () => {
     const folder = await readableFolder();
     const file = path.join(temporaryFolder(), 'games.backup');
     writeFileSync(`${file}.part`, 'left by a crash', { mode: 0o644 });
+    const files = filesIn(folder);
     expect(await backUp(folder, file)).toBeNull();
-    expect([modeOf(file), ...modesIn(folder)]).toEqual(['600', '700', '600']);
+    expect([modeOf(file), ...modesIn(folder)]).toEqual(['600', '755', '644']);
+    expect(filesIn(folder)).toEqual(files);
   });
 
-  test('restoring a backup that anyone can read leaves only private files', async () => {
+  test('restoring a backup that anyone can read gives a private database', async () => {
     const file = path.join(temporaryFolder(), 'games.backup');
     await backUp(await readableFolder(), file);
     chmodSync(file, 0o444);
     const folder = await readableFolder();
     expect(restoreBackup(folder, file)).toEqual({ before: expect.any(String) });
-    expect(modesIn(folder)).toEqual(['700', '600']);
+    expect(modeOf(databaseFileIn(folder))).toBe('600');
   });
 
   test('a folder that all users share, like /tmp, keeps its mode, and so do other files in it', async () => {

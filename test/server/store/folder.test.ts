@@ -43,8 +43,8 @@ test('a data path that is a file is refused, with advice', async () => {
 test.each([
   ['ENOSPC', /the disk is full\.\nFree up some space, or choose another folder with --data/],
   ['SQLITE_FULL', /the disk is full/],
-  ['EACCES', /the folder is not writable\.\nGive this user write permission/],
-  ['SQLITE_CANTOPEN', /the folder is not writable/],
+  ['EACCES', /the folder or a file in it is not writable\.\nGive this user write permission/],
+  ['SQLITE_CANTOPEN', /the folder or a file in it is not writable/],
   ['SQLITE_NOTADB', /: file is not a database\.\nRestore a backup.*\n {2}three-armies restore /],
 ])('a start on a full disk or a bad folder says what to do: %s', (code, words) => {
   expect(openFailureMessage('/games', Object.assign(new Error('file is not a database'), { code }))).toMatch(words);
