@@ -22,6 +22,10 @@ if (script === undefined) {
   process.exit(2);
 }
 
+// npm passes SIGTERM only to the shell that it has started, and Debian's `sh` then exits without passing it on.
+// A process that npm didn't start may well outlive its parent, as with nohup.
+if (process.env['npm_lifecycle_script']?.includes('tools/run.mjs')) stopWithParent();
+
 await install();
 // Node then strips each file's types only once.
 module.enableCompileCache();
@@ -30,3 +34,12 @@ const file = path.resolve(script);
 // npm, Yarn and Bun drop the `--` in `npm start -- --port 8080`, but pnpm passes it on.
 process.argv = [process.execPath, file, ...(rest[0] === '--' ? rest.slice(1) : rest)];
 await import(pathToFileURL(file).href);
+
+function stopWithParent() {
+  const parent = process.ppid;
+  const timer = setInterval(() => {
+    if (process.ppid === parent) return;
+    clearInterval(timer);
+    process.kill(process.pid, 'SIGTERM');
+  }, 200).unref();
+}

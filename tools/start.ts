@@ -1,7 +1,4 @@
-/**
- * npm start: builds if the build is stale, then runs `three-armies serve` with a clone's data folder.
- * CONTRIBUTING.md explains the script in package.json that calls this.
- */
+/** npm start: builds if the build is stale, then runs `three-armies serve` with a clone's data folder. */
 import { pathToFileURL } from 'node:url';
 import { buildIfStale, BUILT_SERVER } from './build.ts';
 import { runAsScript } from './npm-script.ts';

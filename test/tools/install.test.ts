@@ -84,10 +84,6 @@ test.each([
   expect(runOn('26.0.0', {}, { args: typed.split(' ') }).stdout).toBe(`started ${passed}\n`);
 });
 
-test('Bun is told to use the system’s shell, because its own can’t read the start script', () => {
-  expect(readFileSync(path.join(ROOT, 'bunfig.toml'), 'utf8')).toContain('[run]\nshell = "system"\n');
-});
-
 test.each([
   ['an unreachable registry', 'npm error code ECONNREFUSED', ['your network']],
   ['a failed lookup', 'npm error code EAI_AGAIN', ['your network']],

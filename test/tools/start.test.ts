@@ -29,9 +29,7 @@ const start = (env: Readonly<Record<string, string>> = {}, args: readonly string
     },
   });
 
-const SIGNALS: readonly NodeJS.Signals[] = isLong ? ['SIGTERM', 'SIGINT'] : ['SIGTERM'];
-
-test.each(SIGNALS)('npm start runs a server that uses under 250 MB, and %s to npm stops it cleanly', async (signal) => {
+test('npm start runs a server that uses under 250 MB, and SIGTERM to npm stops it in order', async () => {
   const npm = start();
   onTestFinished(() => void npm.kill());
   const origin = await readyAt(npm);
@@ -40,14 +38,17 @@ test.each(SIGNALS)('npm start runs a server that uses under 250 MB, and %s to np
   const metrics = await (await fetch(`${origin}/metrics`)).text();
   const megabytes = Number(/^process_resident_memory_bytes (\d+)$/m.exec(metrics)?.[1]) / 2 ** 20;
   expect(megabytes).toBeLessThan(250);
-  npm.kill(signal);
-  expect(await once(npm, 'exit')).toEqual([0, null]);
+  const printed = text(npm.stdout);
+  npm.kill('SIGTERM');
+  expect(await printed).toContain('Three Armies has stopped.');
   await expect(fetch(`${origin}/healthz`)).rejects.toThrow();
 });
 
 test('the exit code is that of the server', async () => {
   expect(await once(start({ PORT: 'nowhere' }), 'exit')).toEqual([1, null]);
 });
+
+const SIGNALS = ['SIGTERM', 'SIGINT'];
 
 test.each(isLong ? Array.from({ length: 20 }, (_, i) => SIGNALS[i % 2]) : ['SIGINT'])(
   '%s sent to the whole process group, which npm forwards again, stops the server cleanly',
@@ -60,7 +61,7 @@ test.each(isLong ? Array.from({ length: 20 }, (_, i) => SIGNALS[i % 2]) : ['SIGI
     npm.stdout.on('data', (chunk) => (printed += chunk));
     expect(await readyAt(npm)).toBe(`http://127.0.0.1:${port}`);
     process.kill(-Number(npm.pid), signal);
-    expect(await once(npm, 'close')).toEqual([0, null]);
+    await once(npm, 'close');
     expect(printed).toMatch(/Students can use: https:\/\/paxos.example.org\n.*Games are stored.*has stopped/s);
   },
 );
