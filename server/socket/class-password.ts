@@ -63,7 +63,11 @@ export class ClassPassword {
   }
 
   #check({ throttle }: Sender, password = ''): Promise<Refused | null> {
-    const isRight = async () => isSame(password, this.#settings.classPassword ?? (await storedPassword(this.#store)));
+    const isRight = async (): Promise<boolean> => {
+      const secret = this.#settings.classPassword ?? (await storedPassword(this.#store));
+      // Copying often adds a space, but an operator's password may also end in one.
+      return [password, password.trim()].some((given) => isSame(given, secret));
+    };
     return throttle.unlock('', isRight, refused('wrong-password'));
   }
 }

@@ -56,6 +56,22 @@ test('the operator’s password replaces the stored one, and rehearsals need it 
   expect(await upload(await open({ rehearsal: true, password: 'school' }))).toMatchObject({ ok: true });
 });
 
+test.each([null, 'school'])(
+  'spaces around a pasted password are ignored if CLASS_PASSWORD is %j',
+  async (classPassword) => {
+    const { store, open } = await serve({ classPassword });
+    const password = classPassword ?? (await storedPassword(store));
+    for (const pasted of [`${password} `, `\u00a0${password}\n`])
+      expect(await open({ password: pasted })).toMatchObject({ ok: true });
+  },
+);
+
+test.each([' open sesame ', ' '])('the spaces in the operator’s password %j count', async (classPassword) => {
+  const { open } = await serve({ classPassword });
+  expect(await open({ password: classPassword })).toMatchObject({ ok: true });
+  expect(await open({ password: classPassword.trim() || undefined })).toMatchObject({ code: 'wrong-password' });
+});
+
 test('a rehearsal opens without the stored password, but then stores no pictures', async () => {
   const { store, open, upload } = await serve();
   for (const request of [{}, { password: 'a guess' }])
