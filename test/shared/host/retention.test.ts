@@ -7,7 +7,8 @@ import { deleteExpired } from '#shared/host/retention/sweep.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { ServerStore } from '#shared/host/base/store.ts';
 import type { ClassEvent } from '#shared/class/whole/types.ts';
-import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { FALLBACK_STEPS, presetAgendas, withIds } from '#shared/class/meetings/agenda/agenda.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { retentionAt } from '#shared/host/class/whole/retention-policy.ts';
 import { FOR_GOOD } from '#shared/class/meetings/rooms/games.ts';
@@ -122,6 +123,7 @@ describe('by default', () => {
     ['a student', [{ type: 'arrived', student: 's1', token: 't' }]],
     ['notes in its agenda', [steps({ notes: 'Mine' })]],
     ['slides', [steps({ kind: 'slides', slides: ['# Mine'] })]],
+    ['text in a field that no step has yet', [steps({ reading: 'Mine' })]],
     ['draft homework', [draft]],
     ['a prepared meeting', [{ type: 'meeting-prepared', id: 'two', topic: null, protocol: 'paxos', steps: [] }]],
     ['a stored choice of 90 days', [{ type: 'kept', days: 90 }, played('over')]],
@@ -145,6 +147,17 @@ describe('by default', () => {
     await teach(...events);
     expect(await deletedOn(179)).toEqual([]);
     expect(await deletedOn(180)).toEqual(['class/C', 'room/R']);
+  });
+
+  test('a class with any built-in agenda is still empty', async () => {
+    const presets = ALL_PROTOCOLS.flatMap(({ outline }) =>
+      [0, 1].flatMap((earlier) => presetAgendas(outline, earlier)),
+    );
+    await teach();
+    for (const agenda of [FALLBACK_STEPS, ...presets]) {
+      await append('class/C', { type: 'planned', steps: withIds(agenda) });
+      expect(retentionAt(await classNow(), false, 0, LIMITS)).toMatchObject({ whole: 180 });
+    }
   });
 
   test('a game that a class begins after a sweep is kept too', async () => {

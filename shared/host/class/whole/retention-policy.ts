@@ -10,6 +10,9 @@ import { DAY_MS } from '#shared/class/base/calendar-day.ts';
 /** A class that has nothing to lose is deleted after this long without use. */
 const EMPTY_CLASS_DAYS = 180;
 
+/** The fields that the built-in agendas set. Any other, including one that is added later, is the instructor's own material. */
+const STOCK_FIELDS = new Set(['kind', 'id', 'minutes', 'lesson', 'puzzle', 'campaign', 'sets', 'story', 'optional']);
+
 export type DayLimits = Pick<
   HostLimits,
   'unfinishedDays' | 'finishedDays' | 'longestDays' | 'classDays' | 'scheduledDays'
@@ -35,11 +38,11 @@ function isEmpty(state: ClassState): boolean {
   if ([present, absent, left, lessons].some(({ size }) => size > 0)) return false;
   if ([games, assignments, drafts, gradebook.uploads ?? []].some(({ length }) => length > 0)) return false;
   const meetings = meetingsIn(state);
-  return meetings.length === 1 && meetings.every(({ topic, steps }) => topic === null && !steps.some(hasOwnText));
+  return meetings.length === 1 && meetings.every(({ topic, steps }) => topic === null && steps.every(isStockStep));
 }
 
-function hasOwnText(step: StoredStep): boolean {
-  return ['title', 'notes', 'slideNotes', 'slides', 'question', 'questions'].some((field) => field in step);
+function isStockStep(step: StoredStep): boolean {
+  return Object.keys(step).every((field) => STOCK_FIELDS.has(field));
 }
 
 /** How many days after `usedAt` to keep a class that has this period. With a date ahead, the period starts only on the last one. */
