@@ -58,7 +58,9 @@ async function begin(): Promise<void> {
   await firstPaint();
   document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);
   const keyring = HAS_SERVER && !IS_EMBEDDED ? followKeyring() : null;
-  await Promise.all([loadCatalogue(language.locale), terms.load(), keyring]);
+  // Safari 15.4 lacks `inert`.
+  const polyfill = 'inert' in HTMLElement.prototype ? null : import('wicg-inert');
+  await Promise.all([loadCatalogue(language.locale), terms.load(), keyring, polyfill]);
   if (IS_EMBEDDED) document.getElementById('first')?.remove();
   else followEarlyTap();
   const root = IS_EMBEDDED ? (await PAGES['/embed']()).default : App;

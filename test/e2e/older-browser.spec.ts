@@ -49,6 +49,25 @@ test('the oldest supported browser opens a lesson and the puzzles', async ({ pag
   }
 });
 
+test('without `inert`, as in Safari 15.4, an inert part is out of reach until it is released', async ({
+  page,
+  tolerate,
+}) => {
+  tolerate(/inline style/);
+  await page.addInitScript('delete HTMLElement.prototype.inert;');
+  await page.goto('/lessons');
+  const main = page.getByRole('main', { includeHidden: true });
+  const link = main.locator('a[href]').first();
+  await link.waitFor();
+  // Chromium still obeys the attribute, so this checks what the polyfill and our style do.
+  await main.evaluate((element) => void (element.inert = true));
+  await expect(main).toHaveAttribute('aria-hidden', 'true');
+  await expect(link).toHaveAttribute('tabindex', '-1');
+  await expect(link).toHaveCSS('pointer-events', 'none');
+  await main.evaluate((element) => void (element.inert = false));
+  await expect(link).not.toHaveAttribute('tabindex');
+});
+
 test('without container units, as in Safari 15, the QR code and the code keep their size', async ({
   page,
   context,

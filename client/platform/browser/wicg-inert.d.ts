@@ -1,0 +1,2 @@
+/** The polyfill has no types, and exports nothing. */
+export {};
