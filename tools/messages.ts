@@ -91,4 +91,4 @@ export function compileMessages(): Compiled {
   return compiled;
 }
 
-if (import.meta.main) compileMessages();
+if (import.meta.filename === process.argv[1]) compileMessages();

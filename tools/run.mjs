@@ -16,6 +16,14 @@ if (trouble !== null) {
   process.exit(1);
 }
 
+if (!process.features.typescript) {
+  console.error(
+    'This Node cannot run TypeScript: it was built without type stripping, or NODE_OPTIONS turns that off.' +
+      ' Install Node from https://nodejs.org, or remove that option.',
+  );
+  process.exit(1);
+}
+
 const [, , script, ...rest] = process.argv;
 if (script === undefined) {
   console.error('Which script? Try: npm start, npm test, npm run verify');

@@ -48,6 +48,17 @@ test.each(['8.17.0', '20.19.0', '25.9.0'])('Node %s is refused', (version) => {
   expect(runOn(version)).toMatchObject({ status: 1, stdout: '', stderr });
 });
 
+test('a Node without type stripping is refused before anything is installed', () => {
+  const stderr = expect.stringMatching(/^This Node cannot run TypeScript.*nodejs\.org.*\n$/);
+  const run = runOn('26.0.0', { NODE_OPTIONS: '--no-strip-types' }, { isFresh: true });
+  expect(run).toMatchObject({ status: 1, stdout: '', stderr });
+});
+
+test('no npm script runs TypeScript before its Node has been checked', () => {
+  const { scripts } = JSON.parse(readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
+  expect(Object.values(scripts).filter((script) => /^node \S+\.ts\b/.test(script))).toEqual([]);
+});
+
 test('an installation says that it runs and how long it took, and npm is told not to warn', () => {
   expect(runOn('26.0.0', {}, { isFresh: true }).stderr).toMatch(
     /^Installing packages…\n.* --loglevel=error .*\n {2}done in \d+ s\n$/,
