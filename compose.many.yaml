@@ -11,11 +11,15 @@ x-server: &server
   restart: unless-stopped
 services:
   postgres:
-    image: postgres:17
-    # No password is set, because the database is only reachable on the Compose network.
-    environment: { POSTGRES_HOST_AUTH_METHOD: trust }
+    # A volume opens only with the major version that created it.
+    image: postgres:${POSTGRES_VERSION:-19}
+    environment:
+      # No password is set, because the database is only reachable on the Compose network.
+      POSTGRES_HOST_AUTH_METHOD: trust
+      # Since version 18, the image's default is a folder outside this volume.
+      PGDATA: /var/lib/postgresql/data
     volumes: ['postgres:/var/lib/postgresql/data']
-    healthcheck: { test: pg_isready --username=postgres, interval: 2s }
+    healthcheck: { test: pg_isready --host=127.0.0.1 --username=postgres, interval: 2s }
     restart: unless-stopped
   one: *server
   two: *server

@@ -129,6 +129,15 @@ describe.runIf(isInstalled('Compose'))('in a fresh shell', () => {
     expect(volumesOf(many.postgres)).toEqual(['postgres:/var/lib/postgresql/data']);
   });
 
+  test.each([
+    ['', 'postgres:19'],
+    ['POSTGRES_VERSION=17', 'postgres:17'],
+  ])('with "%s" in .env, the database is %s, and has its files at the top of its volume', (line, image) => {
+    const { postgres } = servicesOf(compose(`COMPOSE_FILE=compose.many.yaml\n${line}\n`));
+    expect(postgres.image).toBe(image);
+    expect(volumesOf(postgres)).toEqual([`postgres:${postgres.environment.PGDATA}`]);
+  });
+
   /** Runs the command of compose.yaml. A folder stands in for Caddy's volume, and a script that prints its arguments for Node. */
   function startPlainServer(dotEnv, hasServedHttps) {
     const server = servicesOf(compose(dotEnv))['three-armies'];
