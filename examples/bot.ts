@@ -1,7 +1,12 @@
 /**
  * An honest general, by docs/reference/protocol.md alone: joins a room, takes a seat, and answers as Paxos asks.
  *
- *     npm run --silent bot -- http://localhost:3000 ROOMCODE A2
+ * Node runs no TypeScript inside an installed package, so copy this file to a folder of your own as bot.mts, and run there:
+ *
+ *     npm install socket.io-client
+ *     node bot.mts http://localhost:3000 ROOMCODE A2
+ *
+ * In a clone, `npm run --silent bot --` runs it as it is, with the same arguments.
  */
 import { io } from 'socket.io-client';
 
@@ -52,6 +57,15 @@ async function ask(name: string, request: object): Promise<Answer> {
 const command = (request: string, what: object) =>
   ask(request, { id: `bot-${process.pid}-${(ids += 1)}`, command: what });
 
+async function join(): Promise<void> {
+  if (token === '') {
+    const { room } = await ask('look', { code });
+    if (room.protocol !== 'paxos') giveUp();
+    ({ token } = await ask('join', { code, name: `bot ${seat}` }));
+  }
+  await enter();
+}
+
 async function enter(): Promise<void> {
   const { room } = await ask('enter', { code, token, session, have });
   if (room.protocol !== 'paxos') await leave();
@@ -66,9 +80,13 @@ async function leave(): Promise<never> {
 }
 
 function giveUp(): never {
-  console.error(
+  return fail(
     'This bot plays one instance of Paxos. Ask the host to choose "One battle", with "Paxos" under Settings.',
   );
+}
+
+function fail(message: string): never {
+  console.error(message);
   process.exit(1);
 }
 
@@ -127,12 +145,10 @@ socket.on('verdict', ({ verdict }: { verdict: { outcome: string; quadrant: strin
   console.log(`outcome: ${verdict.outcome}, quadrant: ${verdict.quadrant}`);
 });
 socket.on('connect', () => {
-  void (async () => {
-    if (token === '') {
-      const { room } = await ask('look', { code });
-      if (room.protocol !== 'paxos') giveUp();
-      ({ token } = await ask('join', { code, name: `bot ${seat}` }));
-    }
-    await enter();
-  })();
+  join().catch((error: Error) => fail(`Could not take seat ${seat} in room "${code}" (${error.message}).`));
+});
+socket.on('connect_error', ({ message }) => {
+  // A bot that has joined waits for its server to come back.
+  if (token === '')
+    fail(`Could not connect to ${server} (${message}). Check the address, and that the server is running.`);
 });

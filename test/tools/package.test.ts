@@ -1,5 +1,5 @@
 /** The installed package. The Dockerfile's instructions build, pack and install it in empty folders. */
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFileSync, execSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
   cpSync,
@@ -9,6 +9,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
@@ -16,6 +17,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { battleSettings } from '#shared/engine/room/battle.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
 import { LABS } from '#shared/protocols/labs.ts';
@@ -186,6 +188,21 @@ test.each([['a tarball', fromTarball] as const, ...(isLong ? [['a git URL', inst
     }
   },
 );
+
+test('the packaged bot takes a seat when it is run as its comment says', async () => {
+  const origin = await commandIn(temporaryFolder()).serve();
+  const host = await new LivePlayer(origin, 'host').open(battleSettings(paxos.outline));
+  onTestFinished(() => host.close());
+  const cwd = temporaryFolder();
+  const source = readFileSync(path.join(folder, 'build/build/app/node_modules/three-armies/examples/bot.ts'), 'utf8');
+  writeFileSync(path.join(cwd, /(?<=of your own as )[\w.]+/.exec(source)[0]), source);
+  const [install, run] = source.match(/(?<=^ \* {5}).+/gm);
+  execSync(install, { cwd, env: { ...process.env, npm_config_prefer_offline: 'true' }, stdio: 'pipe' });
+  const [command, ...args] = run.replace('http://localhost:3000', origin).replace('ROOMCODE', host.code).split(' ');
+  const bot = spawn(command, args, { cwd, stdio: ['ignore', 'ignore', 'inherit'] });
+  onTestFinished(() => void bot.kill());
+  await host.until(() => host.room.seats.some(({ name }) => name === 'bot A2'), 'the bot to sit');
+});
 
 test('the installed command writes lab starters that fail only for making no progress, and passes a correct program', () => {
   const cwd = temporaryFolder();

@@ -10,6 +10,7 @@ import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { outline as twoPhaseCommit } from '#shared/protocols/two-phase-commit/outline.ts';
 import { seatsOf } from '#shared/engine/game/seats.ts';
+import { freePort } from '../../../tools/free-port.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { settingsWith } from '../../support/live-table.ts';
@@ -73,8 +74,8 @@ test('the example bot plays in a new room’s battles, and keeps its seat when t
   }
 });
 
-const runBot = ({ code }: LivePlayer) =>
-  promisify(execFile)(process.execPath, ['tools/run.mjs', 'examples/bot.ts', server.origin, code, 'A2'], { cwd: ROOT });
+const runBot = ({ code, origin = server.origin }) =>
+  promisify(execFile)(process.execPath, ['tools/run.mjs', 'examples/bot.ts', origin, code, 'A2'], { cwd: ROOT });
 const ADVICE = { code: 1, stderr: expect.stringContaining('"One battle"') };
 
 test('the example bot asks for a battle in place of a march without joining, and the host is told', async () => {
@@ -99,4 +100,15 @@ test('the example bot gives up its seat and its name when the host chooses anoth
     run.child.kill();
     host.close();
   }
+});
+
+test('the example bot says in one line that there is no such room, or no server', async () => {
+  await expect(runBot({ code: 'ABCDEF' })).rejects.toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/^Could not take seat A2 in room "ABCDEF" .*unknown-room.*\n$/),
+  });
+  await expect(runBot({ code: 'ABCDEF', origin: `http://127.0.0.1:${await freePort()}` })).rejects.toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/^Could not connect to .*Check the address.*\n$/),
+  });
 });
