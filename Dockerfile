@@ -10,6 +10,8 @@ RUN npm install --prefix . --omit=dev ../source/three-armies-*.tgz
 FROM node:26-slim
 USER node
 WORKDIR /home/node
+# Debian 13 makes a home folder private, which would keep the app from any other --user.
+RUN chmod 755 .
 RUN mkdir -m 700 games
 COPY --from=build /build/app app
 ENV DATA=/home/node/games

@@ -1,6 +1,6 @@
 /** A Dockerfile without Docker: each stage is a plain folder, and each line does there what it would do in a container. */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 export interface Container {
@@ -57,6 +57,9 @@ export function build(file: string, { folder, copyContext, env }: Surroundings):
       const name = / AS (\w+)$/.exec(rest)?.[1] ?? 'last';
       stage = new Stage(path.join(folder, name), env);
       stages.set(name, stage);
+      // Node's image has this folder, with the mode that Debian 13 gives it.
+      mkdirSync(stage.at('/home/node'), { recursive: true });
+      chmodSync(stage.at('/home/node'), 0o700);
     } else if (word === 'WORKDIR') {
       stage.folder = stage.at(rest);
       mkdirSync(stage.folder, { recursive: true });

@@ -86,6 +86,15 @@ test('the container does not run as root, and compose.yaml mounts its data folde
   expect(read('compose.yaml')).toContain(`games:/${path.relative(path.join(folder, 'last'), container.volume)}'`);
 });
 
+test('any other user can read the container’s app, but not its data', () => {
+  const home = path.dirname(container.volume);
+  const isOpen = (file) => (statSync(file).mode & 0o004) !== 0;
+  const app = globSync(path.join(home, 'app/**'));
+  expect(app.length).toBeGreaterThan(100);
+  expect([home, ...app].filter((file) => !isOpen(file))).toEqual([]);
+  expect(isOpen(container.volume)).toBe(false);
+});
+
 test.runIf(isInstalled('PostgreSQL'))(
   'the container starts with compose.many.yaml’s settings, whose hosts and ports match',
   async () => {
