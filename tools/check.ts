@@ -45,7 +45,7 @@ function foldersFor(file: string): readonly string[] {
 export function testsFor(changed: readonly string[]): readonly string[] {
   const importers = new Map<string, string[]>();
   for (const [from, to] of [...importsIn('shared', 'client', 'server', 'tools', 'examples', 'test'), ...STARTED])
-    importers.set(to, [...(importers.get(to) ?? []), from]);
+    importers.getOrInsert(to, []).push(from);
   const selected = changed.flatMap((file) => {
     const reaching = new Set([file]);
     for (const one of reaching) for (const importer of importers.get(one) ?? []) reaching.add(importer);

@@ -1,8 +1,8 @@
 /** Runs other programs, alone or side by side, and shows their output as it comes. */
 import { spawn, type ChildProcess } from 'node:child_process';
-import { constants } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
+import { convertProcessSignalToExitCode } from 'node:util';
 
 export const ROOT = path.join(import.meta.dirname, '..');
 
@@ -12,7 +12,7 @@ const running = new Set<ChildProcess>();
 /** Stopping this process also stops its children. */
 function stop(signal: (typeof SIGNALS)[number]): void {
   for (const child of running) child.kill(signal);
-  process.exit(128 + constants.signals[signal]);
+  process.exit(convertProcessSignalToExitCode(signal));
 }
 
 /** Handles signals only while a child runs. Without a handler, the signal terminates the process. */

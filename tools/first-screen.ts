@@ -2,8 +2,8 @@
  * Writes the home page into the built index.html, in each language, so that it is seen before any script has run. The script
  * takes its place. All other addresses have page.html, which has templates of the forms for joining a room and a class.
  */
-import { createHash } from 'node:crypto';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { existsSync, mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Component } from 'svelte';
 import type { render } from 'svelte/server';
@@ -71,7 +71,7 @@ function joinTemplates(built: Built): string {
 function keepForever(name: string): string {
   const content = readFileSync(path.join(PAGE, name));
   const { name: stem, ext } = path.parse(name);
-  const kept = `assets/${stem}-${createHash('sha256').update(content).digest('base64url').slice(0, 8)}${ext}`;
+  const kept = `assets/${stem}-${hash('sha256', content, 'base64url').slice(0, 8)}${ext}`;
   writeFileSync(path.join(PAGE, kept), content);
   return kept;
 }
@@ -130,30 +130,26 @@ export async function writeFirstScreens(siteHome: string): Promise<void> {
     `${needed('', entry)}<script src="./${keepForever('early.js')}">`,
   );
   const ofPages = Object.entries(NEEDED).map(([at, parts]) => needed(at, beyondEntry(parts)));
-  const folder = mkdtempSync(path.join(ROOT, 'dist', 'first-screen-'));
-  try {
-    const built = await buildForNode('pages/first-screen.ts', folder);
-    const templates = joinTemplates(await load(built, 'some'));
+  using folder = mkdtempDisposableSync(path.join(ROOT, 'dist', 'first-screen-'));
+  const built = await buildForNode('pages/first-screen.ts', folder.path);
+  const templates = joinTemplates(await load(built, 'some'));
+  writeFileSync(
+    path.join(PAGE, 'page.html'),
+    page
+      .replace('<script', (script) => ofPages.join('') + script)
+      .replace('<div id="app"></div>', (app) => app + templates),
+  );
+  for (const [home, server] of [
+    [file, 'some'],
+    [siteHome, 'none'],
+  ] as const) {
+    const first = homeScreen(await load(built, server));
     writeFileSync(
-      path.join(PAGE, 'page.html'),
+      home,
       page
-        .replace('<script', (script) => ofPages.join('') + script)
-        .replace('<div id="app"></div>', (app) => app + templates),
+        .replace('<script', (script) => needed('', beyondEntry(['start'])) + script)
+        .replace('</head>', `${homeStyles.join('')}</head>`)
+        .replace('<div id="app"></div>', (app) => app + first),
     );
-    for (const [home, server] of [
-      [file, 'some'],
-      [siteHome, 'none'],
-    ] as const) {
-      const first = homeScreen(await load(built, server));
-      writeFileSync(
-        home,
-        page
-          .replace('<script', (script) => needed('', beyondEntry(['start'])) + script)
-          .replace('</head>', `${homeStyles.join('')}</head>`)
-          .replace('<div id="app"></div>', (app) => app + first),
-      );
-    }
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
   }
 }

@@ -1,5 +1,5 @@
 /** The files in which `check` saves a failed game, and from which --replay plays it again. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -9,7 +9,7 @@ import { UsageError } from './command.ts';
 
 /** The name depends on the content, so parallel runs in one folder don't overwrite each other's records. */
 export function writeSavedGame(record: string, name: string, cwd: string): string {
-  const file = `${name}-${createHash('sha256').update(record).digest('hex').slice(0, 6)}.jsonl`;
+  const file = `${name}-${hash('sha256', record).slice(0, 6)}.jsonl`;
   const writeIn = (folder: string): string => {
     writeFileSync(path.join(folder, file), record);
     return path.join(folder, file);

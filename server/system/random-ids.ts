@@ -1,5 +1,5 @@
 /** Generates codes, session ids, seeds and tokens from the operating system's random source. */
-import { createHash, hash, randomBytes, randomInt } from 'node:crypto';
+import { hash, randomBytes, randomInt } from 'node:crypto';
 import type { Ids } from '#shared/host/base/deps.ts';
 
 /** Easy to read aloud and to type: nothing that sounds or looks like something else. */
@@ -19,7 +19,7 @@ export function newToken(): string {
 
 /** Only this hash of a token is stored. The timing of a hash comparison reveals nothing about the token. */
 export function hashToken(token: string): string {
-  return createHash('sha256').update(token).digest('base64url');
+  return hash('sha256', token, 'base64url');
 }
 
 export const randomIds: Ids = {

@@ -58,7 +58,7 @@ for (const { name, isThere, start } of BALANCERS)
         for (const event of ['request', 'upgrade']) {
           application.http.prependListener(event, ({ url }: { url: string }) => {
             const home = new URL(url, 'http://here').searchParams.get('home');
-            if (home !== null) asked.set(home, (asked.get(home) ?? new Set()).add(i));
+            if (home !== null) asked.getOrInsert(home, new Set()).add(i);
           });
         }
       }

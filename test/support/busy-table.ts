@@ -64,10 +64,7 @@ export class BusyTable {
 
   /** Ends the server as soon as this many acts were acknowledged, starts it again, and has everybody come back. */
   async interrupt(signal: 'SIGKILL' | 'SIGTERM', after: number): Promise<{ code: number | null; ms: number }> {
-    let comeBack: (origin: string) => void = () => undefined;
-    const back = new Promise<string>((resolve) => {
-      comeBack = resolve;
-    });
+    const { promise: back, resolve: comeBack } = Promise.withResolvers<string>();
     await eventually(() => this.acknowledged >= after, `${after} acts to be acknowledged`);
     for (const player of this.all) player.expect(back);
     const { code } = await this.server.end(signal);

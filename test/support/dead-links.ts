@@ -1,5 +1,5 @@
 /** Finds the links and pictures in Markdown files that lead nowhere. Links to other sites aren't followed. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { marked, type Token } from 'marked';
 
@@ -39,9 +39,7 @@ export function deadLinks(root: string, page: string): readonly string[] {
 
 /** The dead links of every page in a folder, apart from those of its dependencies. */
 export function deadLinksIn(root: string): readonly string[] {
-  const pages = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(
-    (file) => file.endsWith('.md') && !file.includes('node_modules'),
-  );
+  const pages = globSync('**/*.md', { cwd: root, exclude: ['**/node_modules'] });
   if (pages.length === 0) throw new Error(`${root} has no Markdown files.`);
   return pages.flatMap((page) => deadLinks(root, page).map((link) => `${page}: ${link}`));
 }

@@ -74,7 +74,7 @@ export function extremeCases(
     labels.add(label);
     const payload = place.put(value);
     const text = JSON.stringify(payload);
-    if (!cases.has(text)) cases.set(text, { label, payload, ordinary: place.ordinary ?? payload, depth: place.depth });
+    cases.getOrInsert(text, { label, payload, ordinary: place.ordinary ?? payload, depth: place.depth });
   }
 
   function addEnds(place: Place, ascending: () => readonly unknown[]): void {

@@ -86,10 +86,10 @@ export class GameTable {
     this.road.push(letter);
     const officer = this.officers.find(({ seat }) => seat === letter.from);
     if (letter.kind === 'announce' || officer === undefined) return;
-    if (!this.owners.has(letter.n)) this.owners.set(letter.n, officer.seat);
+    this.owners.getOrInsert(letter.n, officer.seat);
     officer.used.add(letter.n);
     if (letter.kind === 'prepare') officer.prepared.add(letter.n);
-    else if (!officer.proposed.has(letter.n)) officer.proposed.set(letter.n, letter.value);
+    else officer.proposed.getOrInsert(letter.n, letter.value);
   }
 
   /** The copy arrives; the caller has taken it off the road, or not if there is another. */
@@ -99,7 +99,7 @@ export class GameTable {
     if (isRequest(letter)) this.#general(letter.to).pending.push(letter);
     if (letter.kind === 'promise') this.#remember(letter.to, letter.n, letter.from, letter.accepted);
     if (letter.kind === 'accepted') this.#witness(letter.to, letter.from, { n: letter.n, value: letter.value });
-    if (letter.kind === 'announce') this.told.set(letter.to, (this.told.get(letter.to) ?? new Set()).add(letter.value));
+    if (letter.kind === 'announce') this.told.getOrInsert(letter.to, new Set()).add(letter.value);
   }
 
   capture(letter: Letter): void {
@@ -125,7 +125,7 @@ export class GameTable {
     }
     if (!voted && reply?.kind !== 'promise') return;
     general.promised = Math.max(general.promised, request.n);
-    if (!general.granted.has(request.n)) general.granted.set(request.n, request.from);
+    general.granted.getOrInsert(request.n, request.from);
   }
 
   rainOn(general: GeneralMind): void {
@@ -184,17 +184,13 @@ export class GameTable {
   #remember(officer: Proposer, n: number, general: Acceptor, report: Pair | null): void {
     const knowledge = this.officers[armyOf(officer) - 1];
     if (knowledge === undefined) throw new Error(`no seat ${officer}`);
-    const promises = knowledge.promises.get(n) ?? new Map<Acceptor, Pair | null>();
-    promises.set(general, report);
-    knowledge.promises.set(n, promises);
+    knowledge.promises.getOrInsert(n, new Map()).set(general, report);
     if (report !== null) this.#witness(officer, general, report);
   }
 
   #witness(seat: Seat, general: Acceptor, { n, value }: Pair): void {
-    const book = this.#evidence.get(seat) ?? new Map<string, Set<Acceptor>>();
-    const key = `${n}|${value}`;
-    book.set(key, (book.get(key) ?? new Set()).add(general));
-    this.#evidence.set(seat, book);
+    const book = this.#evidence.getOrInsert(seat, new Map());
+    book.getOrInsert(`${n}|${value}`, new Set()).add(general);
   }
 
   #stamp(): { readonly seq: number; readonly at: number } {

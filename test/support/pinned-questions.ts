@@ -1,5 +1,5 @@
 /** Pins generated questions by their hashes, in test/shared/learning/questions/pinned (ADR 39). */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
@@ -16,8 +16,7 @@ const sortFields = (_key, value) =>
     ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
     : value;
 
-const hashOf = (questions) =>
-  createHash('sha256').update(JSON.stringify(questions, sortFields)).digest('hex').slice(0, 16);
+const hashOf = (questions) => hash('sha256', JSON.stringify(questions, sortFields)).slice(0, 16);
 
 export const seedsOf = (batch: number, count: number) => Array.from({ length: count }, (_, i) => `${batch}-${i}`);
 

@@ -11,7 +11,7 @@ const disk = ts.createCompilerHost(OPTIONS);
 const parsed = new Map<string, ReturnType<typeof disk.getSourceFile>>();
 const host: typeof disk = {
   ...disk,
-  getSourceFile: (file, ...rest) => parsed.get(file) ?? parsed.set(file, disk.getSourceFile(file, ...rest)).get(file),
+  getSourceFile: (file, ...rest) => parsed.getOrInsertComputed(file, () => disk.getSourceFile(file, ...rest)),
 };
 
 /**

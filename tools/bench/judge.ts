@@ -5,7 +5,7 @@
  * one line of JSON.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
@@ -32,12 +32,12 @@ function milliseconds(work: () => void): number {
 
 /** The peak of a process that reads and judges this text and does nothing else, resident, in MiB. */
 function peakMemory(text: string): number {
-  const file = path.join(mkdtempSync(path.join(tmpdir(), 'bench-')), 'record.jsonl');
+  using folder = mkdtempDisposableSync(path.join(tmpdir(), 'bench-'));
+  const file = path.join(folder.path, 'record.jsonl');
   writeFileSync(file, text);
   const { stderr } = spawnSync(process.execPath, ['tools/run.mjs', 'tools/bench/support/judge-once.ts', file], {
     encoding: 'utf8',
   });
-  rmSync(path.dirname(file), { recursive: true });
   return Number(stderr) / 1024;
 }
 

@@ -1,5 +1,5 @@
 /** Turns a played class into a past that others can share. The build runs this file. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
@@ -49,7 +49,7 @@ async function streamsOf({ store, code, words }: PlayedPast): Promise<Streams> {
 
 export async function packPast(played: PlayedPast): Promise<PackedPast> {
   const streams = await streamsOf(played);
-  const id = `past-${createHash('sha256').update(JSON.stringify(streams)).digest('hex').slice(0, 8)}`;
+  const id = `past-${hash('sha256', JSON.stringify(streams)).slice(0, 8)}`;
   const named = (text: string): string => text.replaceAll(UNNAMED, id).replaceAll(PLAYED_ID, `${id}-`);
   const packed = streams.map(
     ([name, lines]) =>

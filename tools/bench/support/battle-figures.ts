@@ -49,8 +49,8 @@ export function majoritiesIn(battle: PlayedBattle): readonly boolean[] {
     const letter = event.type === 'delivered' ? letters.get(event.letter) : undefined;
     if (letter?.kind !== 'promise' && letter?.kind !== 'accepted') continue;
     const key = `${letter.kind} ${letter.n}`;
-    const earlier = replies.get(key) ?? new Map<Seat, boolean>();
-    if (earlier.size < quorum) replies.set(key, earlier.set(letter.from, byPerson.has(letter.id)));
+    const earlier = replies.getOrInsert(key, new Map());
+    if (earlier.size < quorum) earlier.set(letter.from, byPerson.has(letter.id));
   }
   return [...replies.values()].flatMap((first) => (first.size < quorum ? [] : [[...first.values()].includes(true)]));
 }

@@ -49,9 +49,9 @@ class Lookout {
       this.#replied.delete(from);
       return false;
     }
-    const replied = this.#replied.get(to) ?? new Set<Seat>();
+    const replied = this.#replied.getOrInsert(to, new Set());
     if (!replied.has(from) && replied.size === quorumOf(this.#armies) - 1) return true;
-    this.#replied.set(to, replied.add(from));
+    replied.add(from);
     return false;
   }
 }

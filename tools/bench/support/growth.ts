@@ -12,8 +12,7 @@ export interface Sample {
  * Fits the logarithm of the cost against the age by least squares, with one intercept per round.
  */
 export function growthOf(samples: readonly Sample[]): number {
-  const rounds = new Map<number, Sample[]>();
-  for (const sample of samples) rounds.set(sample.round, [...(rounds.get(sample.round) ?? []), sample]);
+  const rounds = Map.groupBy(samples, ({ round }) => round);
   let together = 0;
   let spread = 0;
   for (const round of rounds.values()) {

@@ -18,11 +18,7 @@ const server = createServer();
 /** Seats of one board, by its name. */
 function boards<T>(): (board: string) => T[] {
   const all = new Map<string, T[]>();
-  return (board) => {
-    const sockets = all.get(board) ?? [];
-    all.set(board, sockets);
-    return sockets;
-  };
+  return (board) => all.getOrInsert(board, []);
 }
 
 /** Clients connect to /BOARD/SEAT. */

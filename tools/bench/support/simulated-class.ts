@@ -1,6 +1,6 @@
 /** Teaches one class of simulated students on the real server, over loopback sockets and in simulated time. */
 import { compareStruggles } from '#shared/class/marks/standings/help-list.ts';
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { AddressInfo } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
@@ -124,9 +124,8 @@ async function startServer(seed: string) {
   const portOf = (): number => (running.http.address() as AddressInfo).port;
   const origin = `http://127.0.0.1:${portOf()}`;
   const sockets: Socket[] = [];
-  let onDrop: (error: Error) => void;
   /** A student whose connection drops would wait for an answer for ever, so the run fails instead. */
-  const dropped = new Promise<never>((_, reject) => (onDrop = reject));
+  const { promise: dropped, reject: onDrop } = Promise.withResolvers<never>();
   const connect = (): Socket => {
     const socket = io(origin, { auth: { version: WIRE_VERSION }, forceNew: true, transports: ['websocket'] });
     socket.on('disconnect', (reason) => {
@@ -153,7 +152,7 @@ async function startServer(seed: string) {
 /** Opens a class with one simulated student for each habit. They arrive once time passes. */
 export async function openSimulatedClass(all: readonly Behaviour[], seed: string, minutes: 20 | 50) {
   const { clock, connect, dropped, stop, restart, errors } = await startServer(seed);
-  const tokenOf = (who: string): string => createHash('sha256').update(`${seed} ${who}`).digest('hex').slice(0, 32);
+  const tokenOf = (who: string): string => hash('sha256', `${seed} ${who}`).slice(0, 32);
   const desk = connect();
   async function ask<Name extends RequestName>(name: Name, request: Requests[Name]) {
     const answer = (await desk.emitWithAck(String(name), request)) as Answer<Name>;

@@ -1,5 +1,5 @@
 /** One class of simulated students, week after week: a 50-minute meeting for each section, and a homework. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { isTeachable } from '#shared/class/base/protocol.ts';
 import { masterySet } from '#shared/class/homework/task-presets.ts';
 import { STAGES } from '#shared/class/meetings/discussion/discussion.ts';
@@ -162,7 +162,7 @@ export class SimulatedTerm {
   }
 
   #tokenOf(who: string): string {
-    return createHash('sha256').update(`${this.#seed} ${who}`).digest('hex').slice(0, 32);
+    return hash('sha256', `${this.#seed} ${who}`).slice(0, 32);
   }
 
   async #restart(): Promise<void> {

@@ -1,5 +1,5 @@
 /** The course's exam: what it may ask, and its page. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import PaxosExam from '#client/protocols/paxos/course/PaxosExam.svelte';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { tick } from 'svelte';
@@ -115,7 +115,7 @@ describe('the questions', () => {
     ['v2:', '6d5026fe08c156b2'],
   ])('a stored attempt with the seed prefix “%s” keeps its questions', (prefix, digest) => {
     const text = JSON.stringify(Array.from({ length: 40 }, (_, seed) => examQuestions(`${prefix}${seed}`)));
-    expect(createHash('sha256').update(text).digest('hex').slice(0, 16)).toBe(digest);
+    expect(hash('sha256', text).slice(0, 16)).toBe(digest);
   });
 
   test('a new attempt draws on the newest generator', () => {
@@ -124,7 +124,7 @@ describe('the questions', () => {
 
   test('the long exam’s generator still produces the same questions for each seed as in an earlier release', () => {
     const text = JSON.stringify(['1', '2', '3', '4', '5', '6', '7', '8'].map((seed) => longExam(seed)));
-    expect(createHash('sha256').update(text).digest('hex').slice(0, 16)).toBe('a462389e066ccd79');
+    expect(hash('sha256', text).slice(0, 16)).toBe('a462389e066ccd79');
   });
 });
 

@@ -103,7 +103,7 @@ property.prop([wantedLists, fc.array(wantedLists, { maxLength: 5 })], { seed: 18
         for (const [member, token] of room.members) {
           const sight = seatOrRedOf(room, member);
           if (sight === null) continue;
-          seen.set(token, (seen.get(token) ?? new Set<string>()).add(sight));
+          seen.getOrInsert(token, new Set()).add(sight);
         }
       }
     }

@@ -92,7 +92,7 @@ function movesWith(
     const found = judgeProposal(ledgerOf(officers, promises, from, n, delivered), QUORUM, { n, value, foreign });
     const slip = slipOf(found, slips);
     if (found.length > 0 && slip === null) continue;
-    if (!moves.has(slip)) moves.set(slip, { request, delivered, slip });
+    moves.getOrInsert(slip, { request, delivered, slip });
   }
   return [...moves.values()];
 }
