@@ -33,7 +33,7 @@ const LONG_ONLY = [
   'client/protocols/{paxos/desk/desk-lessons,raft/raft-board}',
   'server/{fleet,https,two-versions,store/mend-file,commands/{raft-commands,replay-option}}',
   'server/programs/{breakdowns,check,faults,languages,mutants,raft-matrix,sandbox-languages,scores,variants}',
-  'tools/{fences,bench/teaching}',
+  'tools/{fences,bench/{every-benchmark,teaching}}',
 ];
 
 /** The parts of `npm run verify -- --long`. A file belongs to the first part that matches it. */
@@ -69,6 +69,7 @@ const AREAS: Readonly<Record<string, readonly string[]>> = {
   ],
   labs: ['server/{programs,commands}/*', 'e2e/{lab,program}'],
   server: ['server/**/*', 'e2e/{kill,public-address,subpath}'],
+  benchmarks: ['tools/bench/*'],
   releases: ['{compat,client/compat,tools}/**/*'],
   pages: ['**/*'],
 };

@@ -16,7 +16,8 @@ jobs:
       fail-fast: false
       matrix:
         # The parts in tools/test-plan.ts.
-        part: [replay, modes, referee, rooms, lessons, course, meetings, term, labs, server, releases, pages]
+        part:
+          [replay, modes, referee, rooms, lessons, course, meetings, term, labs, server, benchmarks, releases, pages]
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # As in ci.yml.

@@ -110,7 +110,7 @@ async function longestNight(): Promise<string> {
 async function store(name: string, record: string): Promise<Locator> {
   await page.goto(library);
   await page.setInputFiles('input[type=file]', { name, mimeType: 'application/jsonl', buffer: Buffer.from(record) });
-  const link = page.getByRole('link', { name: `Replay: ${name}` });
+  const link = page.locator('li.game', { hasText: name }).getByRole('link');
   await link.waitFor();
   return link;
 }
