@@ -59,7 +59,8 @@ export function writeSettings(source: string, target: string, { shown, hidden }:
 
 /** The machine may get its users and hosts from a service such as LDAP or DNS, which the sandbox can't reach. */
 function nameFiles(): Record<string, string> {
-  const [user, group] = [process.getuid?.(), process.getgid?.()];
+  const user = process.getuid?.();
+  const group = process.getgid?.();
   return {
     passwd: `${SANDBOX_USER}:x:${user}:${group}::${homedir()}:/bin/sh\n`,
     group: `${SANDBOX_USER}:x:${group}:\n`,
