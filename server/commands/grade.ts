@@ -20,6 +20,7 @@ import {
 import type { ExportLayout } from '../programs/grading/layouts.ts';
 import { GradesWriter } from '../programs/grading/output.ts';
 import { Sandbox, SandboxError } from '../programs/grading/sandbox.ts';
+import { withoutUnprovenScores } from '../programs/grading/setups.ts';
 import { CommandError, positiveNumber, UsageError, type CliCommand } from './command.ts';
 import { TIMEOUT_HELP, TIMEOUT_OPTIONS, timeoutsFrom } from './patience.ts';
 
@@ -230,15 +231,16 @@ async function gradeAll(
       const began = performance.now();
       const marks = await gradeSubmission(submission, plan, scratch, stop);
       if (stop.aborted) return;
-      const result = withSavedFeedback({ submission, marks }, output);
-      results[i] = result;
+      results[i] = withSavedFeedback({ submission, marks }, output);
+      const soFar = withoutUnprovenScores(results);
+      const result = soFar[i] ?? results[i];
       done += 1;
       const total = totalScoreOf(result);
       const seconds = Math.round((performance.now() - began) / 1000);
       const outcome = total === null ? `. ${reasonOf(result)}` : `, ${total} of ${maxScoreOf(result)} (${seconds} s)`;
       console.error(oneLine(`[${done}/${results.length}] ${submission.name}: ${statusOf(result)}${outcome}`));
       try {
-        output.save(results);
+        output.save(soFar);
       } catch {
         // A spreadsheet on Windows locks the file while it is open. The last attempt reports that.
       }
@@ -246,10 +248,13 @@ async function gradeAll(
   };
   await Promise.all(Array.from({ length: Math.min(jobs, results.length) }, work));
 
-  const table = finish(output, results);
+  const final = withoutUnprovenScores(results).map((result, i) =>
+    result === results[i] ? result : withSavedFeedback(result, output),
+  );
+  const table = finish(output, final);
   if (stop.aborted) throw new CommandError(`Interrupted. ${out} has the scores of ${done} of ${results.length}.`);
-  summarise(output, results, table);
-  for (const line of notesOn(results, system)) console.log(oneLine(line));
+  summarise(output, final, table);
+  for (const line of notesOn(final, system)) console.log(oneLine(line));
 }
 
 /** What a marker should know about rows that do have a total. */

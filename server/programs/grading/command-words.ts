@@ -15,6 +15,8 @@ const MANIFESTS = new Map([
   ['mvn', 'pom.xml'],
 ]);
 
+export const isManifest = (file: string): boolean => [...MANIFESTS.values()].includes(path.basename(file));
+
 export const commandTokens = (command: readonly string[]): string[] =>
   command.flatMap((word) => word.split(/[\s"';&|<>()]+/)).filter(Boolean);
 

@@ -148,14 +148,16 @@ function unknownLanguage({ launch: { command, cwd } }: ProgramFailure): Obstacle
   return { status: 'unclear', reason };
 }
 
+/** The text in which a file names the tools that it runs, if it runs any. */
+export function callsIn(file: string, source: string): string | undefined {
+  // Make calls its default compilers even if the Makefile doesn't name them.
+  if (/\bmakefile$/i.test(file)) return `${source} cc g++`;
+  if (/^#!(?!.*sh\b)/.test(source)) return source.split('\n', 1)[0];
+  return isScript(file, source) || path.basename(file) === 'package.json' ? source : undefined;
+}
+
 function missingTool({ copy, wrapper, launch: { command, cwd }, error, stderr }: ProgramFailure): Obstacle | null {
-  const scripts = copy.levels.flat().flatMap((file) => {
-    const source = readSourceText(path.join(copy.root, file));
-    // Make calls its default compilers even if the Makefile doesn't name them.
-    if (/\bmakefile$/i.test(file)) return `${source} cc g++`;
-    if (/^#!(?!.*sh\b)/.test(source)) return source.split('\n', 1);
-    return isScript(file, source) || path.basename(file) === 'package.json' ? source : [];
-  });
+  const scripts = copy.levels.flat().flatMap((file) => callsIn(file, readSourceText(path.join(copy.root, file))) ?? []);
   // Whether the command or a script runs this tool. A name before a colon is only part of a message that a script prints.
   const isCalled = (tool: string): boolean => {
     const call = new RegExp(String.raw`(?<![./])${wordPattern(tool)}(?![:.])`);
@@ -199,6 +201,10 @@ function interpreterOf(script: string): string | undefined {
 
 const succeeds = (...[file = '', ...args]: readonly string[]): boolean =>
   spawnSync(file, args, { stdio: 'ignore', timeout: PROBE_MS }).status === 0;
+
+/** Whether the tool is an interpreter that can run an empty program. A relative path would be a file of the submission. */
+export const isWorkingInterpreter = (tool: string, wrapper: readonly string[]): boolean =>
+  isToolName(tool) && OFTEN_STUBBED.test(path.basename(tool, '.exe')) && succeeds(...wrapper, tool, '-');
 
 function isInstalled(tool: string, wrapper: readonly string[]): boolean {
   if (OFTEN_STUBBED.test(tool)) return succeeds(...wrapper, tool, '--version');

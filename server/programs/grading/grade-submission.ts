@@ -10,6 +10,7 @@ import { findProgram, type LaunchSpec, type Obstacle } from './find-program.ts';
 import type { Submission } from './layouts.ts';
 import { runCheck, type CheckOutput } from './run-check.ts';
 import type { Sandbox } from './sandbox.ts';
+import { setupOf } from './setups.ts';
 import { makeWorkingCopy, type WorkingCopy } from './working-copy.ts';
 
 /** A check stops itself at its limit. It is killed if it hasn't explained its result this much later. */
@@ -44,6 +45,8 @@ export interface ProgramMark {
   readonly reason: string;
   /** Whether the program got as far as a valid answer. Absent if it has no scores from a check. */
   readonly hasAnswered?: boolean;
+  /** See `setupOf`. Absent if it has no scores from a check. */
+  readonly setup?: string | null;
   /** Which file was used, if that isn't obvious. The reason and the feedback have it too. */
   readonly note?: string;
   readonly rules?: readonly string[];
@@ -172,7 +175,8 @@ async function gradeRole(
   const parts = error === undefined ? [lines[0], ignored] : [lines[0], exception || lines[1]];
   const isLate = error === undefined ? text.includes(`stopped the check: ${late}`) : error === late;
   return {
-    hasAnswered: hasPlayed || error === undefined || !isBeforeFirstAnswer(error),
+    hasAnswered: hasPlayed || error === undefined || !(isLate || isBeforeFirstAnswer(error)),
+    setup: setupOf(copy, launch, wrapper),
     role,
     scores,
     rules,

@@ -33,7 +33,7 @@ test('every kind of submission gets its row, and none is changed or left running
     'in/=1+1/acceptor': sample('invents-vote'),
     'in/-empty/': '',
     'in/flood/acceptor': shell(`${STUBBORN}; touch litter; yes | head -c 1000000 >&2; yes`),
-    'in/quits/acceptor': shell('echo Oops >&2; exit 3'),
+    'in/quits/acceptor.js': "console.error('Oops'); process.exit(3)",
     'in/zipped/lab.zip': '',
     'in/late.zip': '',
     'in/__MACOSX/quits/': '',
@@ -48,7 +48,7 @@ test('every kind of submission gets its row, and none is changed or left running
   expect(rows.map(({ submission, total, status, reason }) => [submission, total, status, reason])).toEqual([
     ["'-empty", '0', 'missing', 'The submission has no files.'],
     ["'=1+1", '0', 'failed', expect.stringMatching(/G6/)],
-    ['flood', '0', 'error', expect.stringContaining('not valid')],
+    ['flood', '', 'ungraded', expect.stringContaining('not valid')],
     ['late.zip', '', 'unopened', expect.stringMatching(/^late.zip is not a zip.*grade again/)],
     ['quits', '0', 'error', expect.stringContaining('exited with code 3')],
     ['zipped', '', 'unopened', expect.stringMatching(/^lab.zip is not a zip.*grade again/)],
@@ -66,8 +66,11 @@ test('every kind of submission gets its row, and none is changed or left running
 });
 
 test('a hanging program is stopped at the time limit, and the other role still gets its turn', async () => {
-  const cwd = folderWith({ 'in/ann/hang.sh': `${STUBBORN}; wait` });
-  const commands = ['--acceptor', 'sh hang.sh', '--proposer', 'sh ./hang.sh'];
+  const cwd = folderWith({
+    'in/ann/hang.sh': `${STUBBORN}; wait`,
+    'in/ann/hang.cjs': "require('node:child_process').execFileSync('sh', ['hang.sh'])",
+  });
+  const commands = ['--acceptor', 'node hang.cjs', '--proposer', 'node ./hang.cjs'];
   expect((await gradeUnconfined(cwd, 'in', '--time-limit=2', ...commands, ...PATIENT).ended).code).toBe(0);
   expect(rowsIn(cwd)).toMatchObject([
     { total: '0', max: '10', acceptor_status: 'timeout', proposer_status: 'timeout' },
@@ -157,10 +160,10 @@ test('a command with a Windows path runs the program', async () => {
 });
 
 test('grade names a second copy of the program that it ignored, and warns if no program ever answered', async () => {
-  const cwd = folderWith({ 'in/ann/acceptor.sh': shell('exit 1'), 'in/ann/old/acceptor.sh': '' });
+  const cwd = folderWith({ 'in/ann/acceptor.js': 'process.exit(1)', 'in/ann/old/acceptor.js': '' });
   const { stdout } = await grade(cwd, 'acceptor', 'in', ...PATIENT).ended;
   expect(stdout).toContain('Warning: every acceptor that ran failed before its first answer');
-  expect(rowsIn(cwd)).toMatchObject([{ total: '0', reason: expect.stringContaining('passed over old/acceptor.sh') }]);
+  expect(rowsIn(cwd)).toMatchObject([{ total: '0', reason: expect.stringContaining('passed over old/acceptor.js') }]);
 });
 
 test('on Gradescope, check finds a program in a folder, and elsewhere it names the folder', async () => {
