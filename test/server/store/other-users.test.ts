@@ -9,7 +9,10 @@ import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { isRoot } from '../../../tools/programs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const [ROOT, SERVICE, OPERATOR, GROUP] = [0, 61_001, 61_002, 61_003];
+const ROOT = 0;
+const SERVICE = 61_001;
+const OPERATOR = 61_002;
+const GROUP = 61_003;
 const STORE = new URL('../../../server/store/', import.meta.url).href;
 
 /** The code is loaded first, because the user may not be able to read this clone. Returns what `expression` gives. */
