@@ -17,12 +17,9 @@ const OTHERS = new Set([
 const SETTINGS_PAGE = 'docs/reference/configuration.md';
 const LINK_TO_PAGE = /\[([^\]]+)\]\((?!#|https?:)[^)]+\)/g;
 
-/** The lab needs no database, so the install must succeed even where the SQLite driver can't be fetched or compiled. */
 function manifestFrom(text: string): string {
-  const own = JSON.parse(text) as Record<string, unknown>;
-  const { name, version, license, type, engines, bin } = own;
-  const optionalDependencies = own['dependencies'] ?? own['optionalDependencies'];
-  return JSON.stringify({ name, version, license, type, engines, bin, optionalDependencies }, null, 2);
+  const { name, version, license, type, engines, bin } = JSON.parse(text) as Record<string, unknown>;
+  return JSON.stringify({ name, version, license, type, engines, bin }, null, 2);
 }
 
 const entry = (name: string, content: Buffer | string): WriteEntry =>
