@@ -46,6 +46,7 @@ const PROGRAMS = {
     packages: 'bubblewrap',
     isThere: () => works('bwrap', '--unshare-all', '--ro-bind', '/', '/', '--proc', '/proc', 'true'),
   },
+  img2webp: { packages: 'webp', isThere: () => works('img2webp', '-version') },
   C: { packages: 'gcc libc6-dev', isThere: () => works('cc', '--version') },
   Python: { packages: 'python3', isThere: () => works('python3', '--version') },
   Perl: { packages: 'perl', isThere: () => works('perl', '-MJSON::PP', '-e', '1') },

@@ -4,7 +4,7 @@
  * npm run screens: does both, with all the visual tests.
  */
 import { runPackage } from './command.ts';
-import { howToInstall, installWithApt, isInstalled } from './programs.ts';
+import { howToInstall, installWithApt, isInstalled, type Program } from './programs.ts';
 
 const VISUAL_TESTS = [
   'battle',
@@ -34,6 +34,8 @@ async function draw(names: readonly string[]): Promise<number> {
   return Math.max(await drawManual([]), await playwright(filesOf(VISUAL_TESTS), '1'));
 }
 
-if (!isInstalled('Chromium')) installWithApt(['Chromium']);
-if (!isInstalled('Chromium')) console.error(howToInstall('Chromium'));
-process.exitCode = isInstalled('Chromium') ? await draw(process.argv.slice(2)) : 1;
+const missing = (): readonly Program[] => (['Chromium', 'img2webp'] as const).filter((one) => !isInstalled(one));
+
+installWithApt(missing());
+for (const program of missing()) console.error(howToInstall(program));
+process.exitCode = missing().length === 0 ? await draw(process.argv.slice(2)) : 1;

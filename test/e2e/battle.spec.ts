@@ -1,4 +1,4 @@
-/** Two friends' first ten minutes. `npm run screens -- battle` saves the README's picture. */
+/** Two friends' first ten minutes. */
 import type { Browser } from '@playwright/test';
 import { lettersIn, storyLetters } from '../support/story-letters.ts';
 import { expect, test } from './fixtures.ts';

@@ -6,8 +6,8 @@ import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { change, LAPTOP } from './look.ts';
 
-const FOLDER = path.join(import.meta.dirname, '../../../docs/screens');
-const isDrawing = process.env['SCREENS'] === 'manual';
+export const FOLDER = path.join(import.meta.dirname, '../../../docs/screens');
+export const isDrawing = process.env['SCREENS'] === 'manual';
 const LARGEST = { width: 1200, height: 680 };
 
 /** The screenshots so far, in base64, by the name of their picture. */

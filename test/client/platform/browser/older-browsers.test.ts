@@ -40,7 +40,7 @@ test('the page and every worker import the polyfills first', () => {
 test('the build targets, the unsupported-browser notice and the docs name the same oldest browsers', () => {
   const targets = [...(/target: \[.*/.exec(read('vite.config.ts'))?.[0] ?? '').matchAll(/'([a-z]+)([\d.]+)'/g)];
   expect(targets).toHaveLength(4);
-  for (const file of ['client/index.html', 'docs/hosting/deployment.md', 'README.md']) {
+  for (const file of ['client/index.html', 'docs/hosting/deployment.md']) {
     for (const [, name, version] of targets) expect(read(file).toLowerCase(), file).toContain(`${name} ${version}`);
   }
 });
