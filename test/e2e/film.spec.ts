@@ -9,6 +9,8 @@ import { IPHONE } from './support/table.ts';
 
 const PHONE = { ...IPHONE, colorScheme: 'light', deviceScaleFactor: 1, reducedMotion: 'no-preference' } as const;
 
+const consensus = ({ page }: Person) => page.getByRole('heading', { name: 'Consensus reached: 06:00' });
+
 test('a battle with its animations on ends at dawn, with the same verdict on both phones @picture', async ({
   browser,
 }) => {
@@ -76,11 +78,16 @@ test('a battle with its animations on ends at dawn, with the same verdict on bot
           await bo.press(bo.stamp('Attack at 06:00'));
           for (const { page } of [ann, bo]) await expect(dawnOn(page).getByRole('table')).toBeVisible();
         },
+        play: () => dawnOn(bo.page).getByText('Charge!').or(consensus(bo)).first().waitFor(),
+      },
+      {
+        caption: 'The referee explains why they agreed.',
+        speed: 3,
+        prepare: async () => {
+          for (const { page } of [ann, bo]) await dawnOn(page).getByRole('button', { name: 'Why?' }).waitFor();
+        },
         play: async () => {
-          for (const { page } of [ann, bo]) {
-            await expect(page.getByRole('heading', { name: 'Consensus reached: 06:00' })).toBeVisible();
-            await expect(dawnOn(page).getByRole('button', { name: 'Why?' })).toBeVisible();
-          }
+          for (const person of [ann, bo]) await expect(consensus(person)).toBeVisible();
         },
       },
     ],

@@ -13,7 +13,7 @@ const FRAME_MS = 100;
 /** The last frame of a scene stays for long enough to read it. */
 const HOLD_MS = 2400;
 /** The screens come to rest within this time after a scene's last move. */
-const SETTLE_MS = 700;
+const SETTLE_MS = 2000;
 const SIZE = { width: 880, height: 540 };
 const FONT = new URL(
   import.meta.resolve('@fontsource-variable/source-sans-3/files/source-sans-3-latin-wght-normal.woff2'),
