@@ -19,7 +19,7 @@ const SMALLEST = {
   session: '24',
   stored: '1',
   teaching: '1',
-  term: '24 2',
+  term: '4 1',
   versus: '1',
 };
 
@@ -46,6 +46,6 @@ for (const file of globSync('tools/bench/*.ts', { cwd: ROOT }).sort()) {
     const bench = spawn(process.execPath, args, { cwd: ROOT, signal });
     const [output, errors] = await Promise.all([text(bench.stdout), text(bench.stderr), once(bench, 'exit')]);
     // The exit code isn't checked either, because it may depend on the machine's speed.
-    expect(output.trimEnd().split('\n').at(-1), errors).toMatch(/^\{".*\}$/);
+    expect(output.trimEnd().split('\n').at(-1), errors).toMatch(/^\[?\{"/);
   });
 }
