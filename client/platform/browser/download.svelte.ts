@@ -40,27 +40,36 @@ function abortIfStalled(request: AbortController, patience: number): void {
   request.signal.addEventListener('abort', () => clearTimeout(silence));
 }
 
+interface Downloaded {
+  readonly response: Response;
+  readonly text: string;
+}
+
 /** Null if the download should be retried. */
-async function attempt(url: string, request: AbortController): Promise<Response | null> {
+async function attempt(url: string, request: AbortController): Promise<Downloaded | null> {
   try {
     const response = await fetch(url, { signal: request.signal });
     if (response.status >= 500 || response.status === 408 || response.status === 429) return null;
     const reader = response.body?.getReader();
-    const parts: Uint8Array<ArrayBuffer>[] = [];
+    const decoder = new TextDecoder();
+    let text = '';
     for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {
       progress.dispatchEvent(new Event('progress'));
-      parts.push(part.value);
+      text += decoder.decode(part.value, { stream: true });
     }
-    return new Response(new Blob(parts), { status: response.status });
+    return { response, text };
   } catch {
     return null;
   }
 }
 
-/** Downloads a file into the browser's cache, retrying while the network is down. Rejects only if the server refuses. */
-export async function download(url: string): Promise<Response> {
+/**
+ * Downloads a file into the browser's cache, and returns its text. Retries while the network is down, and rejects only if
+ * the server refuses.
+ */
+export async function download(url: string): Promise<string> {
   let patience = 1;
-  const watchedAttempt = (): Promise<Response | null> => {
+  const watchedAttempt = (): Promise<Downloaded | null> => {
     const request = new AbortController();
     abortIfStalled(request, patience);
     return attempt(url, request).finally(() => {
@@ -70,15 +79,15 @@ export async function download(url: string): Promise<Response> {
     });
   };
 
-  let response = await watchedAttempt();
-  if (response === null) {
+  let file = await watchedAttempt();
+  if (file === null) {
     interrupted += 1;
-    for (let wait = 0; response === null; wait = RETRY_MS) {
+    for (let wait = 0; file === null; wait = RETRY_MS) {
       await Promise.all([untilReachable(), sleepMs(wait)]);
-      response = await watchedAttempt();
+      file = await watchedAttempt();
     }
     interrupted -= 1;
   }
-  if (!response.ok) throw new Error(`${url}: ${response.status}`);
-  return response;
+  if (!file.response.ok) throw new Error(`${url}: ${file.response.status}`);
+  return file.text;
 }

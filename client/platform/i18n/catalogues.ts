@@ -26,7 +26,7 @@ const loaders = new Set<(chunk: string) => Promise<void>>();
 
 /** Fetches an edition for the chunks so far, and from then on for each new chunk. */
 async function follow(edition: Locale | 'textbook', add: (file: unknown) => void): Promise<void> {
-  const load = oncePerUrl(async (chunk) => add(await (await download(`${chunk}${edition}.json`)).json()));
+  const load = oncePerUrl(async (chunk) => add(JSON.parse(await download(`${chunk}${edition}.json`))));
   loaders.add(load);
   try {
     await Promise.all([...chunks].map(load));

@@ -23,7 +23,7 @@ const judge = judgeInWorker();
 export async function fetchExample(name: string): Promise<string | null> {
   const url = exampleUrl(name);
   if (url === undefined) return null;
-  const text = await (await download(url)).text();
+  const text = await download(url);
   const judged = await judge(text);
   if (!judged.ok) throw new Error(`The example ${name} didn't load`);
   return storeRecord(library, text, judged, { origin: 'example', name, codes: [] });

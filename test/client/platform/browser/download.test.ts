@@ -22,7 +22,7 @@ const FAULTS = {
 };
 
 let answer, gets, received;
-const start = () => void download('/file').then(async (response) => (received = await response.text()));
+const start = () => void download('/file').then((text) => (received = text));
 
 beforeEach(() => {
   gets = 0;
@@ -66,6 +66,12 @@ test.each([
   start();
   await vi.advanceTimersByTimeAsync(3 * delay);
   expect([received, gets]).toEqual(['content', requests]);
+});
+
+test('a character that is split between two parts of a file arrives whole', async () => {
+  const bytes = new TextEncoder().encode('将军');
+  answer = () => new Response(ReadableStream.from([bytes.slice(0, 4), bytes.slice(4)]));
+  expect(await download('/file')).toBe('将军');
 });
 
 test('a file that is gone is not asked for again', async () => {
