@@ -8,7 +8,8 @@
   import PageNotices from './PageNotices.svelte';
 
   $effect(() => {
-    document.documentElement.lang = language.tag;
+    // public/early.js has set it already. Setting it again would restyle the whole prerendered page.
+    if (document.documentElement.lang !== language.tag) document.documentElement.lang = language.tag;
   });
 
   /** Handles the skip link in code, because following it would replace the URL fragment, which may hold a game. */

@@ -8,7 +8,7 @@ import './ui/styles/forced-colors.css';
 import './ui/styles/print.css';
 import App from './App.svelte';
 import { HAS_SERVER, IS_EMBEDDED } from './platform/browser/base.ts';
-import { nextTask } from './platform/browser/frame-queue.ts';
+import { nextTask, queueForFrame } from './platform/browser/frame-queue.ts';
 import { repairLocation, startRouter } from './platform/browser/navigation.ts';
 import { noteHowOpened } from './platform/browser/opened-by-user.ts';
 import './platform/browser/theme.svelte.ts';
@@ -44,23 +44,22 @@ function followEarlyTap(): void {
   if (link !== null && link.href !== location.href) history.pushState(null, '', link.href);
 }
 
-/** Lets the fonts load once a page is shown that is waiting for nothing else. See ui/styles/fonts.css. */
+/** Lets the fonts load once a page that is waiting for nothing else has been painted. See ui/styles/fonts.css. */
 function allowFontsWhenReady(app: HTMLElement): void {
   new MutationObserver((_changes, observer) => {
     if (app.querySelector('main') === null || app.querySelector('.waiting-note[role=status], [data-waiting]') !== null)
       return;
     observer.disconnect();
-    delete document.documentElement.dataset['systemFonts'];
+    queueForFrame(() => delete document.documentElement.dataset['systemFonts']);
   }).observe(app, { childList: true, subtree: true });
 }
 
 async function begin(): Promise<void> {
-  await firstPaint();
-  document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);
   const keyring = HAS_SERVER && !IS_EMBEDDED ? followKeyring() : null;
   // Safari 15.4 lacks `inert`.
   const polyfill = 'inert' in HTMLElement.prototype ? null : import('wicg-inert');
-  await Promise.all([loadCatalogue(language.locale), terms.load(), keyring, polyfill]);
+  await Promise.all([firstPaint(), loadCatalogue(language.locale), terms.load(), keyring, polyfill]);
+  document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);
   if (IS_EMBEDDED) document.getElementById('first')?.remove();
   else followEarlyTap();
   const root = IS_EMBEDDED ? (await PAGES['/embed']()).default : App;

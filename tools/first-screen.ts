@@ -40,8 +40,12 @@ async function load(built: string, server: 'some' | 'none'): Promise<Built> {
   return (await import(`${built}?${server}`)) as Built;
 }
 
-const symbolsFor = ({ SVG_SYMBOLS }: Built, html: string): string =>
-  `<svg class="symbols" aria-hidden="true">${symbolsOf(SVG_SYMBOLS, html)}</svg>`;
+/** The symbols get ids of their own. Otherwise the browser would redraw every icon when the app adds its symbols. */
+const withSymbols = ({ SVG_SYMBOLS }: Built, html: string): string =>
+  `<svg class="symbols" aria-hidden="true">${symbolsOf(SVG_SYMBOLS, html)}</svg>${html}`.replaceAll(
+    /<symbol id="|<use [^>]*?href="#/g,
+    '$&first-',
+  );
 
 /** styles/base.css shows the reader's language alone. */
 function homeScreen(built: Built): string {
@@ -50,7 +54,7 @@ function homeScreen(built: Built): string {
     language.choose(locale);
     return `<div lang="${language.tag}">${still(render(HomePage, { context }).body)}</div>`;
   }).join('');
-  return `<div id="first" aria-hidden="true">${symbolsFor(built, pages)}${pages}</div>`;
+  return `<div id="first" aria-hidden="true">${withSymbols(built, pages)}</div>`;
 }
 
 /** early.js shows one of these, and puts the address's code in place of the circled digits. */
@@ -61,7 +65,7 @@ function joinTemplates(built: Built): string {
       language.choose(locale);
       const { body } = render(EnterByCode, { context, props: { code: '①②③④⑤⑥', of, onentered: () => undefined } });
       const form = withInertControls(body).replaceAll(/ (?:id|for)="/g, '$&first-');
-      return `<template data-join="${of}" lang="${language.tag}"><div id="first">${symbolsFor(built, form)}${form}</div></template>`;
+      return `<template data-join="${of}" lang="${language.tag}"><div id="first">${withSymbols(built, form)}</div></template>`;
     }),
   );
   return templates.join('');

@@ -4,7 +4,6 @@ import { createRouter, serializeSearch, type HooksContext, type RouterApi } from
 import { repairAddress } from '#shared/wire/altered-links.ts';
 import type { LAUNCH_PAGE, PageAddress, SIGN_IN_PAGE } from '#shared/wire/page-addresses.ts';
 import { BASE_PATH } from './base.ts';
-import { nextTask } from './frame-queue.ts';
 import { focusContent } from './keep-focus.ts';
 import { pendingPage } from './late-page.svelte.ts';
 import { replacePrerendered } from './prerendered.ts';
@@ -21,11 +20,9 @@ let arrivingFrom: ReplayOrigin | null = null;
 
 /** Called once, before anything else here. */
 export function startRouter(pages: Pages, onshown: (pathname: string) => void = () => undefined): void {
-  const beforeLoad = async (to: HooksContext): Promise<void> => {
+  const beforeLoad = (to: HooksContext): void => {
     arrivingFrom = originFor(to);
     pendingPage.want(() => loadWhole(to));
-    // Renders the first page in a separate task, after the layout around it.
-    if (shown === null) await nextTask();
   };
   const afterLoad = async (at: { readonly pathname: string }): Promise<void> => {
     if (arrivingFrom !== null) history.replaceState({ ...history.state, origin: arrivingFrom }, '');
