@@ -2,9 +2,10 @@
   import { untrack } from 'svelte';
   import { quorumOf } from '#shared/engine/game/seats.ts';
   import { m } from '#messages';
+  import { Lazy } from '../../platform/browser/lazy.svelte.ts';
   import { progress } from '../progress/progress.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import PuzzleBoard from '../puzzles/PuzzleBoard.svelte';
+  import Later from '../../ui/parts/Later.svelte';
   import Explorable from './Explorable.svelte';
   import { keepPageState } from './page-state.svelte.ts';
   import NetworkPicture from './NetworkPicture.svelte';
@@ -48,6 +49,12 @@
   );
   $effect(() => {
     if (isOver) progress.finish(id);
+  });
+
+  /** The valley is several taps away, so the course opens without its board, and the first tap fetches it. */
+  const board = new Lazy(() => import('../puzzles/PuzzleBoard.svelte'));
+  $effect(() => {
+    if (id === 'replicas' && step !== 'write') board.prefetch();
   });
 
   const valley = $derived(step === 'cast' || step === 'choose' || step === 'chosen');
@@ -95,10 +102,14 @@
 
 <Explorable heading={CAPTIONS[step].heading({ value: FIRST })} {words}>
   {#if valley}
-    <PuzzleBoard
-      picture={valleyPictureOf(messages, m.replicas_red())}
-      onmove={step === 'chosen' ? undefined : deliver}
-    />
+    {#if board.value === undefined}
+      <Later part={async () => ({ default: await board.load() })} />
+    {:else}
+      <board.value
+        picture={valleyPictureOf(messages, m.replicas_red())}
+        onmove={step === 'chosen' ? undefined : deliver}
+      />
+    {/if}
   {:else}
     <NetworkPicture {messages} ondeliver={step === 'race' ? book : undefined} />
   {/if}

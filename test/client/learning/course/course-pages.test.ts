@@ -27,7 +27,7 @@ beforeEach(() => {
 afterEach(cleanup);
 
 async function press(...names: readonly (string | RegExp)[]): Promise<void> {
-  for (const name of names) await fireEvent.click(screen.getByRole('button', { name }));
+  for (const name of names) await fireEvent.click(await screen.findByRole('button', { name }));
 }
 const caption = (): string => document.querySelector('.caption')?.textContent ?? '';
 
@@ -82,6 +82,7 @@ test('on the course’s first page, a tap delivers a booking, and if the replica
 test('the course’s first page draws an officer and a general for each of its three armies', async () => {
   render(Opening);
   await press(/^Send/, /Bob.* 2$/, /Alice.* 3$/, 'Enter the valley');
+  await screen.findByRole('button', { name: /general 1/ });
   const seats = [...document.querySelectorAll('[data-seat]')].map(({ dataset }) => dataset.seat);
   expect(seats.sort()).toEqual(['A1', 'A2', 'A3', 'P1', 'P2', 'P3']);
 });
