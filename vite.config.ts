@@ -25,6 +25,8 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },
+      // Svelte doesn't declare this, so its unused classes would be in the first script.
+      treeshake: { moduleSideEffects: [{ test: /svelte\/src\/reactivity\//, sideEffects: false }] },
       output: { codeSplitting: codeSplitting(), chunkFileNames },
     },
   },
