@@ -19,6 +19,7 @@ const TARGETS: Targets = {
     about: 'First paint with an empty cache, in milliseconds: the Web Vitals’ limit for a good one.',
   },
   'cold.inCourse': { most: 2500, about: 'Until the course is ready: their limit for the main content.' },
+  inCoursePerPainted: { most: 1.8, about: 'Until the course is ready, relative to the first paint.' },
   'join.kilobytes': { most: 150, about: 'What a link to a class loads before the app has its form.' },
   'join.fieldPerPainted': {
     most: 1.3,
