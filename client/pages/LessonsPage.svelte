@@ -17,7 +17,7 @@
   import { progress } from '../learning/progress/progress.svelte.ts';
   import ProgressFile from '../learning/progress/ProgressFile.svelte';
   import Said from '../ui/parts/Said.svelte';
-  import { ruleWords } from '../ui/words/by-id.ts';
+  import { messageFor } from '../ui/words/by-id.ts';
 
   const linked = findItem(location.hash.slice(1), trackInQuery());
   let track = $state.raw(linked === null ? (trackInQuery() ?? progress.track) : trackOf(linked));
@@ -81,7 +81,8 @@
     {#if practise !== null}
       <section class="card stack-2 pad-4" aria-labelledby="practise-heading">
         <h2 class="heading-4" id="practise-heading">{m.lessons_practise()}</h2>
-        <p>{ruleWords(practise.rule, 'right')}</p>
+        <!-- `ruleExplanation` would put every explanation into the first bundle, because replays share it. -->
+        <p>{messageFor(`rule_${practise.rule}_right`)}</p>
         <p class="wrap-2">
           {#if live?.mistakes !== undefined}
             <a class="button" href={withBase('/retry')}><Icon name="duel" />{m.retry_title()}</a>

@@ -75,6 +75,13 @@ test('the home page and the course’s opening need less than a fifth of the UI 
   expect(needed.length).toBeLessThan(Object.keys(en).length / 5);
 });
 
+test('the home page and the course’s opening load without the board and the explanations of rules and moves', () => {
+  const needed = neededBy('start');
+  expect(needed.filter((script) => texts.get(script).includes('data-seat'))).toEqual([]);
+  const keys = needed.flatMap((script) => messagesOf(script));
+  expect(keys.filter((key) => /^(rule_.*_(done|right|why)$|remark_|lesson_fault_)/.test(key))).toEqual([]);
+});
+
 test('the replay analyser’s bundle does not load the code of a live Paxos game', () => {
   expect(neededBy('analyser').filter((name) => /^paxos-(index|live)-/.test(name))).toEqual([]);
 });

@@ -9,7 +9,8 @@
   import PositionBoard from '../../learning/questions/PositionBoard.svelte';
   import { presenterOf } from '../../learning/questions/words.ts';
   import { providedReplays } from '../base/replays.ts';
-  import { ruleListWords, ruleWords } from '../../ui/words/by-id.ts';
+  import { ruleListWords } from '../../ui/words/by-id.ts';
+  import { ruleExplanation } from '../../ui/words/explanations.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
   import Fault from '../../ui/parts/Fault.svelte';
 
@@ -37,7 +38,7 @@
 <p>{full.value?.classWords?.move(source)}</p>
 {#if picture}<PositionBoard {picture} />{/if}
 {#if rule !== null}
-  <p class="muted">{fate({ rule: ruleListWords([rule]) })}{sentenceGap()}{ruleWords(rule, 'right')}</p>
+  <p class="muted">{fate({ rule: ruleListWords([rule]) })}{sentenceGap()}{ruleExplanation(rule, 'right')}</p>
 {/if}
 {#if open !== null}
   <p>

@@ -14,7 +14,7 @@
   import { ReplayPosition } from '../../replay/viewer/position.svelte.ts';
   import OverviewDiagram from '../../ui/diagram/OverviewDiagram.svelte';
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
-  import { ruleWords } from '../../ui/words/by-id.ts';
+  import { ruleExplanation } from '../../ui/words/explanations.ts';
   import type { Names } from '../../ui/words/named-cast.ts';
   import { dashboardProtocols } from '../base/class-protocols.ts';
   import { hidden } from '../base/hidden.svelte.ts';
@@ -135,8 +135,8 @@
     <p class="heading-3-tight">{m.recap_stopped_here({ who: cast.label(stopped.seat) })}</p>
     <p class="small muted">
       {sentences([
-        wordsOf({ session: header.id, seq: head.seq, seat: stopped.seat }) ?? ruleWords(stopped.rule, 'done'),
-        ruleWords(stopped.rule, 'right'),
+        wordsOf({ session: header.id, seq: head.seq, seat: stopped.seat }) ?? ruleExplanation(stopped.rule, 'done'),
+        ruleExplanation(stopped.rule, 'right'),
       ])}
     </p>
   {/if}

@@ -1,7 +1,7 @@
 <script lang="ts" generics="View extends PlayerView, Command extends Move">
   import type { Move } from '#shared/engine/game/commands.ts';
   import type { PlayerView } from '#shared/engine/game/view.ts';
-  import { hintWords } from '../../ui/words/by-id.ts';
+  import { hintWords } from '../../ui/words/explanations.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { MoveSubmitter } from './submission.svelte.ts';
 

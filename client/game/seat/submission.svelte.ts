@@ -9,7 +9,7 @@ import { isMistake, type RuleId, type Warning } from '#shared/engine/game/verdic
 import type { PlayerView } from '#shared/engine/game/view.ts';
 import type { Refused } from '#shared/wire/refusal.ts';
 import type { StoppedMove } from '../../ui/board/player-game.ts';
-import { hintWords } from '../../ui/words/by-id.ts';
+import { hintWords } from '../../ui/words/explanations.ts';
 import type { DeskProps, MoveWarning } from './desk-props.ts';
 
 /** Why the last tap sent nothing. */

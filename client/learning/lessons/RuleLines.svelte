@@ -2,6 +2,7 @@
   import type { RuleId } from '#shared/engine/game/verdict.ts';
   import { m } from '#messages';
   import { ruleWords } from '../../ui/words/by-id.ts';
+  import { ruleExplanation } from '../../ui/words/explanations.ts';
 
   /** Lists the referee's rules. Each rule's id is a link anchor. */
   let { rules }: { rules: readonly RuleId[] } = $props();
@@ -13,8 +14,8 @@
       <span class="chip" role="img" aria-label={m.rule_label({ id: rule })}>{rule}</span>
       <div>
         <p class="heading-3">{ruleWords(rule)}</p>
-        <p>{ruleWords(rule, 'right')}</p>
-        <p class="small muted screen-only">{ruleWords(rule, 'why')}</p>
+        <p>{ruleExplanation(rule, 'right')}</p>
+        <p class="small muted screen-only">{ruleExplanation(rule, 'why')}</p>
       </div>
     </li>
   {/each}

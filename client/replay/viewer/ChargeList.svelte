@@ -6,6 +6,7 @@
   import RuleMark from '../../ui/parts/RuleMark.svelte';
   import type { RuleCharge } from './summary.ts';
   import { ruleWords } from '../../ui/words/by-id.ts';
+  import { ruleExplanation } from '../../ui/words/explanations.ts';
   import { eventNumbersWords, SHOWN } from '../../ui/words/events.ts';
   import { listed } from '../../ui/words/text.ts';
 
@@ -62,12 +63,12 @@
             <dl>
               {#if kind !== 'rain'}
                 <dt class="muted">{m.label_done()}</dt>
-                <dd>{ruleWords(rule, 'done')}</dd>
+                <dd>{ruleExplanation(rule, 'done')}</dd>
                 <dt class="muted">{kind === 'safe' ? m.label_textbook() : m.label_right()}</dt>
-                <dd>{ruleWords(rule, 'right')}</dd>
+                <dd>{ruleExplanation(rule, 'right')}</dd>
               {/if}
               <dt class="muted">{m.label_why()}</dt>
-              <dd>{ruleWords(rule, 'why')}</dd>
+              <dd>{ruleExplanation(rule, 'why')}</dd>
               {#if sequels.length > 0}
                 <dt class="muted">{m.label_sequels()}</dt>
                 <dd>{listed(sequels.map((id) => m.dawn_quoted({ letter: ruleWords(id) })))}</dd>

@@ -15,6 +15,7 @@ import type { LetterFace } from '../../ui/words/protocol-words.ts';
 import { diagramPartOf, type DiagramProtocol } from '../../ui/diagram/diagram-part.ts';
 import { m } from '#messages';
 import { ruleWords } from '../../ui/words/by-id.ts';
+import { ruleExplanation } from '../../ui/words/explanations.ts';
 import type { RoadPart } from './road-part.ts';
 import type { GameEvent } from '#shared/engine/game/events.ts';
 import type { Setting } from '#shared/engine/game/header.ts';
@@ -164,6 +165,6 @@ export function mistakeStop({ seq, by, rule }: Violation): TourStop {
     seq,
     icon: 'warn',
     words: (cast) => m.tour_violation({ who: cast.label(by), name: ruleWords(rule) }),
-    reason: () => ruleWords(rule, 'why'),
+    reason: () => ruleExplanation(rule, 'why'),
   };
 }

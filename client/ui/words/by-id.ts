@@ -1,9 +1,11 @@
-/** Messages whose keys contain an id, such as a rule's. test/tools/messages.test.ts checks that none is missing. */
+/**
+ * Messages whose keys contain an id, such as a rule's. test/tools/messages.test.ts checks that none is missing. Every page
+ * downloads all the messages that this file can name, so long texts belong in a file of their own.
+ */
 import type { RuleId } from '#shared/engine/game/verdict.ts';
+import type { Params } from '#shared/messages/format.ts';
 import { m } from '#messages';
 import { listed } from './text.ts';
-
-type Params = Readonly<Record<string, string | number>>;
 
 type KeyOf<Name> = Name extends `${infer Head}-${infer Tail}` ? `${Head}_${KeyOf<Tail>}` : Name;
 
@@ -22,10 +24,7 @@ export function settingLabelWords(label: string, ...suffixes: readonly string[])
   return messageFor([label, ...suffixes].join('_'));
 }
 
-/** `done`: what the player did. `right`: what to do instead. `why`: the reason for the rule. */
-export function ruleWords(rule: RuleId, aspect: 'name' | 'done' | 'right' | 'why' = 'name'): string {
-  return messageFor(`rule_${rule}_${aspect}`) ?? rule;
-}
+export const ruleWords = (rule: RuleId): string => messageFor(`rule_${rule}_name`) ?? rule;
 
 /** Each of these rules once, by its code and its name. A code alone tells a reader nothing. */
 export function ruleListWords(rules: readonly RuleId[]): string {
@@ -39,23 +38,16 @@ export const conceptTermWords = (concept: string): string => messageFor(`term_of
 
 export const puzzleTitle = (id: string): string => messageFor(`puzzle_${id}_title`) ?? id;
 
-export function hintWords({ sentence, facts }: { readonly sentence: string; readonly facts: Params }): string {
-  return messageFor(`remark_${sentence}`, facts) ?? sentence;
-}
-
-interface Fault {
+export interface Fault {
   readonly code: string;
   readonly params: Params;
 }
 
 /** The parameters of an error's message. For a bad field, `want` is itself an id, so it is translated too. */
-function factsOf({ code, params }: Fault): Params {
+export function factsOf({ code, params }: Fault): Params {
   const want = code === 'bad-field' ? messageFor(`want_${params['want']}`) : undefined;
   return want === undefined ? params : { ...params, want };
 }
 
 export const recordErrorWords = (error: Fault): string =>
   messageFor(`flaw_${error.code}`, factsOf(error)) ?? error.code;
-
-export const lessonFaultWords = (fault: Fault): string =>
-  messageFor(`lesson_fault_${fault.code}`, factsOf(fault)) ?? fault.code;

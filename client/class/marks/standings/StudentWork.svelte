@@ -10,7 +10,8 @@
   import Dialog from '#client/ui/parts/Dialog.svelte';
   import Fault from '#client/ui/parts/Fault.svelte';
   import Fold from '#client/ui/parts/Fold.svelte';
-  import { conceptWords, ruleWords } from '#client/ui/words/by-id.ts';
+  import { conceptWords } from '#client/ui/words/by-id.ts';
+  import { ruleExplanation } from '#client/ui/words/explanations.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import type { RunningMistake } from '../../meetings/rooms/open-mistakes.ts';
   import EvidenceList from '../../evidence/EvidenceList.svelte';
@@ -74,7 +75,7 @@
   {onclose}
 >
   <Fault of={fetched.refusal} />
-  {#each slips as { rule } (rule)}<p>{m.concepts_running({ mistake: ruleWords(rule, 'done') })}</p>{/each}
+  {#each slips as { rule } (rule)}<p>{m.concepts_running({ mistake: ruleExplanation(rule, 'done') })}</p>{/each}
   {#if fetched.answer !== null}
     {const answer = $derived(fetched.answer)}
     {#each conceptsIn(answer) as one (one)}

@@ -7,7 +7,8 @@
   import Fault from '#client/ui/parts/Fault.svelte';
   import Fold from '#client/ui/parts/Fold.svelte';
   import Term from '#client/ui/parts/Term.svelte';
-  import { conceptTermWords, conceptWords, ruleWords } from '#client/ui/words/by-id.ts';
+  import { conceptTermWords, conceptWords } from '#client/ui/words/by-id.ts';
+  import { ruleExplanation } from '#client/ui/words/explanations.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { LiveQuery } from '../../base/fetched.svelte.ts';
   import type { GridRow } from '../../evidence/grids/row-order.ts';
@@ -76,7 +77,7 @@
 <div class="concepts stack-3 one-column">
   <Fault of={fetched.refusal} />
   {#each running as { rule } (rule)}
-    <p class="callout">{m.concepts_running({ mistake: ruleWords(rule, 'done') })}</p>
+    <p class="callout">{m.concepts_running({ mistake: ruleExplanation(rule, 'done') })}</p>
   {/each}
   {#if needs.length > 0 && scope === undefined}
     <AssignPractice {model} {view} student={{ record: student.record, leading: opened }} />

@@ -3,7 +3,7 @@
   import type { RoomView } from '#shared/wire/room-view.ts';
   import { m } from '#messages';
   import { useCast } from '#client/ui/parts/cast.ts';
-  import { ruleWords } from '#client/ui/words/by-id.ts';
+  import { ruleExplanation } from '#client/ui/words/explanations.ts';
   import { listed } from '#client/ui/words/text.ts';
   import type { SeatMistake } from './room-summary.ts';
 
@@ -24,7 +24,7 @@
     {#each grouped(slips, ({ rule }) => [rule]) as [rule, some] (rule)}
       <li class="breaks">
         <bdi class="bold" translate="no">{namesIn(some)}</bdi>
-        <p>{ruleWords(rule, 'done')}</p>
+        <p>{ruleExplanation(rule, 'done')}</p>
       </li>
     {/each}
   </ul>

@@ -6,7 +6,8 @@ import { m } from '#messages';
 import { helpNeedOf, type SeatActivity, type HelpNeed, type PersonInRoom, type StudentTrouble } from './people.ts';
 import type { Offered } from '#client/protocol.ts';
 import { misconceptionWords } from '#client/learning/questions/words.ts';
-import { conceptWords, ruleWords } from '#client/ui/words/by-id.ts';
+import { conceptWords } from '#client/ui/words/by-id.ts';
+import { ruleExplanation } from '#client/ui/words/explanations.ts';
 import { capitalised, listed } from '#client/ui/words/text.ts';
 import { wrongMoveWords } from '#client/ui/words/wrong-move.ts';
 import type { HintOutcome } from './open-mistakes.ts';
@@ -95,17 +96,18 @@ export function weakSpotWords(protocols: readonly Offered[], { concept, misconce
 
 /** What the student last did wrong. Empty if their misconception says it already. */
 export function mistakeWords({ trouble, broken, struggle, wrongMove, mistake: open }: PersonInRoom): string {
-  if (open?.isEarlier && trouble?.kind !== 'errs') return m.people_earlier({ mistake: ruleWords(open.rule, 'done') });
+  if (open?.isEarlier && trouble?.kind !== 'errs')
+    return m.people_earlier({ mistake: ruleExplanation(open.rule, 'done') });
   const phrase = wrongMove && wrongMoveWords(wrongMove);
   if (phrase !== undefined) {
     const mistake = m.dawn_sentence({ words: capitalised(phrase) });
     return wrongMove?.part === undefined ? mistake : m.people_mistake_at({ part: wrongMove.part, mistake });
   }
-  if (trouble?.kind === 'errs') return hidden.outcomes ? '' : ruleWords(trouble.rule, 'done');
+  if (trouble?.kind === 'errs') return hidden.outcomes ? '' : ruleExplanation(trouble.rule, 'done');
   const latest = broken.at(-1);
-  if (latest !== undefined) return ruleWords(latest, 'done');
+  if (latest !== undefined) return ruleExplanation(latest, 'done');
   const earlier = struggle?.misconception === null ? struggle.rule : null;
-  return earlier === null ? '' : m.people_earlier({ mistake: ruleWords(earlier, 'done') });
+  return earlier === null ? '' : m.people_earlier({ mistake: ruleExplanation(earlier, 'done') });
 }
 
 export function missedWords({ attempts, skipped, failedTicket }: Struggle): string {

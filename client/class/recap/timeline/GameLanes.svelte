@@ -3,7 +3,7 @@
   import { splitInstanceId } from '#shared/engine/judge/instances.ts';
   import type { RecapGame, RecapMoment } from '#shared/wire/recap-view.ts';
   import { m } from '#messages';
-  import { ruleWords } from '#client/ui/words/by-id.ts';
+  import { ruleExplanation } from '#client/ui/words/explanations.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
   import LaneMark from './LaneMark.svelte';
   import { targetAtTime, targetOfGame, targetOfMark, targetOfMoment, type RecapTarget } from '../model/target.ts';
@@ -104,7 +104,7 @@
           onclick={(event) => press(event, lane, bar)}
         >
           {#each marksIn(lane, bar) as mark (mark)}
-            <span style:left={within(bar, mark.at)} title={ruleWords(mark.rule, 'done')}>
+            <span style:left={within(bar, mark.at)} title={ruleExplanation(mark.rule, 'done')}>
               <LaneMark kind={shown.kindOf(mark)} />
             </span>
           {/each}

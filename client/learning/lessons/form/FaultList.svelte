@@ -2,7 +2,7 @@
   import type { LessonFault } from '#shared/learning/lessons/fault.ts';
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
-  import { lessonFaultWords } from '#client/ui/words/by-id.ts';
+  import { lessonFaultWords } from '#client/ui/words/lesson-faults.ts';
 
   interface Props {
     faults: readonly LessonFault[];

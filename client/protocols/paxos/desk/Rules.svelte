@@ -49,7 +49,7 @@
 
 <script lang="ts">
   import { isAcceptor, quorumOf } from '#shared/engine/game/seats.ts';
-  import { ruleWords } from '#client/ui/words/by-id.ts';
+  import { ruleExplanation } from '#client/ui/words/explanations.ts';
   import type { DeskPrompt } from './prompt.ts';
   import { officerStepsOf } from './officer.ts';
 
@@ -70,7 +70,7 @@
   {#each rules as { id, words, reason }, i (id)}
     <li aria-current={i === lit ? 'step' : undefined}>
       {words({ quorum: quorumOf(view.header.armies) })}
-      <p class="small muted">{ruleWords(reason, 'why')}</p>
+      <p class="small muted">{ruleExplanation(reason, 'why')}</p>
     </li>
   {/each}
 </ol>

@@ -9,7 +9,7 @@ import type { Move, WrongAnswer } from '#shared/protocols/paxos/questions/conseq
 import { positionFromView } from '#shared/protocols/paxos/questions/knowledge.ts';
 import type { Cell, Row, Table } from '#shared/protocols/paxos/table/table.ts';
 import { m } from '#messages';
-import { hintWords } from '#client/ui/words/by-id.ts';
+import { hintWords } from '#client/ui/words/explanations.ts';
 import { GENERALS, type Decision } from './drill.ts';
 
 export interface PlayedOut {

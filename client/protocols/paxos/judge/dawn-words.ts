@@ -13,7 +13,8 @@ import type { Table } from '#shared/protocols/paxos/table/table.ts';
 import { m } from '#messages';
 import type { Reader, GameSummary } from '#client/replay/viewer/summary.ts';
 import { attackWaves, type DawnBattle } from '#client/ui/board/battle.ts';
-import { messageFor, ruleWords } from '#client/ui/words/by-id.ts';
+import { messageFor } from '#client/ui/words/by-id.ts';
+import { ruleExplanation } from '#client/ui/words/explanations.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
 import { armiesWords } from '../words/armies.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
@@ -170,7 +171,7 @@ function courseCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnC
       : [{ stage: 'moves', words: savingWords(dawn, telling), n: dawn.carry?.into } as const]),
     ...slips
       .filter((one) => slips.find(({ words }) => words === one.words) === one)
-      .toSpliced(1, 0, { stage: 'moves', words: lucky ? ruleWords(lucky.rule, 'why') : '' }),
+      .toSpliced(1, 0, { stage: 'moves', words: lucky ? ruleExplanation(lucky.rule, 'why') : '' }),
     { stage: 'orders', words: won && isSequel(dawn) ? '' : sentences([newsWords(dawn.armies, telling), guesses]) },
     { stage: 'orders', words: isBlameless ? m.dawn_nobody_erred() : '' },
   ];
@@ -337,7 +338,7 @@ export function whatIfAnswerWords(whatIf: AlternativeGame, { who, cast }: Narrat
   const broken = corrected.filter(({ world, severity }) => !world && severity !== 'belief');
   const culprits = [...new Set(others.map(({ by, seq }) => who(by, seq)))];
   return sentences([
-    ...new Set(broken.map(({ rule }) => ruleWords(rule, 'right'))),
+    ...new Set(broken.map(({ rule }) => ruleExplanation(rule, 'right'))),
     others.length > 0 && cast.sentence(m.what_if_others({ count: others.length, who: listed(culprits) })),
     isGuess ? m.what_if_waited() : m.what_if_held(whatIf),
   ]);

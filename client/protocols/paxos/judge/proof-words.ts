@@ -5,6 +5,7 @@ import type { Mistake } from '#shared/protocols/paxos/account/mistakes.ts';
 import type { ProofStep } from '#shared/protocols/paxos/account/witness.ts';
 import { m } from '#messages';
 import { ruleWords } from '#client/ui/words/by-id.ts';
+import { ruleExplanation } from '#client/ui/words/explanations.ts';
 import { sentences } from '#client/ui/words/text.ts';
 import { armiesWords } from '../words/armies.ts';
 import { pairSign } from '../words/letters.ts';
@@ -49,7 +50,10 @@ function linkWords(link: Link, { account: { failure } }: Narration): string {
   const [spoiler] = links.every(({ cause, slip }) => cause.seq !== slip.seq) ? links : [];
   if (spoiler?.cause.world) return m.link_rain();
   if (spoiler)
-    return sentences([m.link_rule({ name: ruleWords(spoiler.cause.rule) }), ruleWords(spoiler.cause.rule, 'why')]);
+    return sentences([
+      m.link_rule({ name: ruleWords(spoiler.cause.rule) }),
+      ruleExplanation(spoiler.cause.rule, 'why'),
+    ]);
   return {
     'enough-promises': m.link_enough_promises,
     'true-reports': failure?.kind === 'split' ? m.link_true_reports : m.link_reports_prove,

@@ -5,7 +5,7 @@
   import { progress } from '#client/learning/progress/progress.svelte.ts';
   import { encounteredRules } from './rule-cards.ts';
   import type { PlayerGame } from '../player-game.ts';
-  import { ruleWords } from '#client/ui/words/by-id.ts';
+  import { ruleExplanation } from '#client/ui/words/explanations.ts';
 
   /** The rule card of a lesson. It shows only the rules that the player has met so far. */
   let { play }: { play: PlayerGame } = $props();
@@ -31,7 +31,7 @@
       <p>{words(play.view)}</p>
       <details class="muted small">
         <summary class="tap-line">{m.letter_why()}</summary>
-        <p>{ruleWords(ids[0], 'why')}</p>
+        <p>{ruleExplanation(ids[0], 'why')}</p>
       </details>
     </li>
   {/each}

@@ -5,7 +5,7 @@ import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import { m } from '#messages';
 import type { TimelinePhase, TourStop } from '#client/replay/viewer/replay-part.ts';
-import { ruleWords } from '#client/ui/words/by-id.ts';
+import { ruleExplanation } from '#client/ui/words/explanations.ts';
 import { listed } from '#client/ui/words/text.ts';
 import type { Cast } from '#client/ui/words/protocol-words.ts';
 import { narrationContextOf } from '../judge/narration.ts';
@@ -73,7 +73,7 @@ function reasonOf(point: TurningPoint, { armies }: Account): string | null {
     case 'proved':
       return m.tour_knows_why();
     case 'mistake':
-      return ruleWords(point.mistake.rule, 'why');
+      return ruleExplanation(point.mistake.rule, 'why');
     case 'rain':
       return m.tour_rain_why();
     case 'sequel':

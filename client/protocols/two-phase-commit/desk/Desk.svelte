@@ -40,6 +40,7 @@
   import WriteFreely from './WriteFreely.svelte';
   import { useSentHint } from '#client/ui/parts/sent-hint.ts';
   import { ruleWords } from '#client/ui/words/by-id.ts';
+  import { ruleExplanation } from '#client/ui/words/explanations.ts';
   import { sentences } from '#client/ui/words/text.ts';
 
   /** A seat in a game of two-phase commit. The upper row of stamps writes the notebook, and the lower one sends. */
@@ -167,7 +168,7 @@
     {#each RULES[isGeneral ? 'general' : 'officer'] as rule (rule)}
       <li class="ruled">
         <h3 class="heading-3">{ruleWords(rule)}</h3>
-        <p>{ruleWords(rule, 'why')}</p>
+        <p>{ruleExplanation(rule, 'why')}</p>
       </li>
     {/each}
   </ul>

@@ -8,7 +8,7 @@ import { OFFICER } from '#shared/protocols/two-phase-commit/outline.ts';
 import { m } from '#messages';
 import type { TimelinePhase, TourStop } from '#client/replay/viewer/replay-part.ts';
 import { summaryPhrases } from '#client/replay/viewer/voice.ts';
-import { ruleWords } from '#client/ui/words/by-id.ts';
+import { ruleExplanation } from '#client/ui/words/explanations.ts';
 import { faultReasonWords } from '../verdict/mistake-words.ts';
 import { captionOf } from '../verdict/summary.ts';
 import { kindWords, stateWords } from '../words.ts';
@@ -57,7 +57,7 @@ function reasonOf(point: AccountPoint, { failure }: Account): string | null {
     case 'fault':
       return faultReasonWords(point.fault, failure);
     case 'sequel':
-      return ruleWords(point.link.rule, 'why');
+      return ruleExplanation(point.link.rule, 'why');
     case 'hitch':
       return point.hitch.type === 'captured' ? m.tpc_tour_captured_why() : null;
   }

@@ -6,6 +6,7 @@ import type { BrokenLink, Split } from '#shared/protocols/two-phase-commit/split
 import { m } from '#messages';
 import type { SummaryPhrases } from '#client/replay/viewer/voice.ts';
 import { ruleWords } from '#client/ui/words/by-id.ts';
+import { ruleExplanation } from '#client/ui/words/explanations.ts';
 import { sentences } from '#client/ui/words/text.ts';
 import { kindWords, stateWords } from '../words.ts';
 
@@ -89,10 +90,10 @@ export function sequelWords(link: BrokenLink, voice: Voice): string {
 export function faultReasonWords({ rule, seq, world, move }: Mistake, split: Split | null): string {
   if (world) return m.tpc_story_rain();
   // Without the record, the mistake has been told by its rule's name already.
-  if (move === undefined) return ruleWords(rule, 'why');
+  if (move === undefined) return ruleExplanation(rule, 'why');
   const link = split?.links.find((one) => one.move.seq === seq);
   return reasonWords(rule, link?.rule);
 }
 
 const reasonWords = (rule: RuleId, link = rule): string =>
-  sentences([m.tpc_story_rule({ name: ruleWords(rule) }), ruleWords(link, 'why')]);
+  sentences([m.tpc_story_rule({ name: ruleWords(rule) }), ruleExplanation(link, 'why')]);

@@ -6,7 +6,8 @@ import type { DashboardView } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
 import { misconceptionWords, type QuestionProtocols } from '#client/learning/questions/words.ts';
 import { inviteAddress, joinLink } from '#client/platform/net/invite-address.svelte.ts';
-import { conceptWords, ruleWords } from '#client/ui/words/by-id.ts';
+import { conceptWords } from '#client/ui/words/by-id.ts';
+import { ruleExplanation } from '#client/ui/words/explanations.ts';
 import { deadlineWords } from '#client/ui/words/dates.ts';
 import { columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
@@ -47,7 +48,7 @@ export function studentDraft(
       m.students_mail_concept({ concept: conceptWords(concept) }),
       misconception
         ? m.students_mail_belief({ belief: misconceptionWords(protocols, misconception) })
-        : rule && ruleWords(rule, 'right'),
+        : rule && ruleExplanation(rule, 'right'),
     ]);
   });
   const lines =

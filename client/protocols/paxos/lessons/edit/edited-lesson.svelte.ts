@@ -11,7 +11,7 @@ import { dryRun } from '#shared/protocols/paxos/lessons/files/dry-run.ts';
 import { time, valley } from '#shared/protocols/paxos/play/command-schemas.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '#shared/protocols/paxos/play/room-settings.ts';
 import type { SceneLesson } from '#shared/protocols/paxos/lessons/lesson.ts';
-import { lessonFaultWords } from '#client/ui/words/by-id.ts';
+import { lessonFaultWords } from '#client/ui/words/lesson-faults.ts';
 import { parseLesson } from '#shared/protocols/paxos/lessons/files/parse.ts';
 
 export class EditedLesson implements EditableSettings {

@@ -16,7 +16,7 @@
   import { m } from '#messages';
   import { provideCast } from '#client/ui/parts/cast.ts';
   import Page from '#client/ui/parts/Page.svelte';
-  import { hintWords, ruleWords } from '#client/ui/words/by-id.ts';
+  import { hintWords, ruleExplanation } from '#client/ui/words/explanations.ts';
   import { sentences } from '#client/ui/words/text.ts';
   import Desk from '../../desk/Desk.svelte';
   import { helpWords, whyRightWords } from '../../lessons/decision-words.ts';
@@ -75,7 +75,7 @@
       return;
     }
     onsolved();
-    const reason = (): string => sentences([m.retry_right(), remarks[0] && ruleWords(remarks[0].rule, 'why')]);
+    const reason = (): string => sentences([m.retry_right(), remarks[0] && ruleExplanation(remarks[0].rule, 'why')]);
     finish(move, () => (move !== 'nothing' && whyRightWords(move, view)) || reason());
   }
 

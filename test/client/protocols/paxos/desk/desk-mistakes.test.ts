@@ -2,7 +2,7 @@
 import { cleanup } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { m } from '#messages';
-import { hintWords } from '#client/ui/words/by-id.ts';
+import { hintWords } from '#client/ui/words/explanations.ts';
 import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
 import { hintsOn as commitHintsOn } from '#shared/protocols/two-phase-commit/help.ts';
 import { canTap, page, tap, warning } from '../../../support/desk.ts';

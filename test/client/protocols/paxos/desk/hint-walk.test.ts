@@ -1,7 +1,7 @@
 /** Every rule, at every level of help, in either language: what the referee says before a move is sent. */
 import { cleanup, render, screen } from '../../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import { hintWords } from '#client/ui/words/by-id.ts';
+import { hintWords } from '#client/ui/words/explanations.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import Obstacle from '#client/game/seat/Obstacle.svelte';
 import { MoveSubmitter } from '#client/game/seat/submission.svelte.ts';

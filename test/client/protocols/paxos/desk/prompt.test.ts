@@ -8,7 +8,7 @@ import { statusLineOf } from '#client/protocols/paxos/desk/line.ts';
 import { orderOffers } from '#client/protocols/paxos/desk/offers.ts';
 import { GeneralsQuestions } from '#client/protocols/paxos/desk/questions.svelte.ts';
 import { NO_LESSON } from '#client/protocols/paxos/lessons/lesson-context.svelte.ts';
-import { hintWords } from '#client/ui/words/by-id.ts';
+import { hintWords } from '#client/ui/words/explanations.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { isAcceptor, seatsOf } from '#shared/engine/game/seats.ts';
