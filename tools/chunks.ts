@@ -24,6 +24,7 @@ const FIRST_VISIT = {
 };
 
 const OF_GAMES = {
+  start: 'first',
   join: 'first',
   LessonsPage: 'first',
   'paxos-live': 'game',
@@ -52,7 +53,6 @@ const SHORTCUTS: readonly { readonly files: readonly string[]; readonly moves: R
     ],
     moves: {
       ...OF_GAMES,
-      start: 'first',
       PuzzlePage: 'game',
       StudentPages: 'game',
       'paxos-puzzles': 'game',
@@ -83,11 +83,17 @@ function bundleByModule(graph: Rolldown.ChunkingContext): ReadonlyMap<string, st
   return bundles;
 }
 
+/**
+ * Svelte, its dependencies and the compiler's helpers are a third of the first code. In a file of their own, they let a
+ * browser compile one part of that code while the other is still downloading.
+ */
+const OF_SVELTE = /node_modules[\\/](?:svelte|clsx|esm-env)[\\/]|@oxc-project\+runtime/;
+
 export function codeSplitting(): Rolldown.CodeSplittingOptions {
   let bundles: ReadonlyMap<string, string> | undefined;
   return {
     includeDependenciesRecursively: false,
-    groups: [{ name: (id, graph) => (bundles ??= bundleByModule(graph)).get(id) }],
+    groups: [{ name: 'svelte', test: OF_SVELTE }, { name: (id, graph) => (bundles ??= bundleByModule(graph)).get(id) }],
   };
 }
 
@@ -99,7 +105,7 @@ export const chunkFileNames = ({ moduleIds }: Rolldown.PreRenderedChunk): string
   `assets/${moduleIds.some((id) => OF_RAFT.test(id)) ? 'raft-' : ''}[name]-[hash].js`;
 
 /** Much of each of these files runs as soon as it has loaded. */
-const RUNS_AT_ONCE = ['index', 'start', 'paxos-live', 'InRoom', 'ReplayPage'];
+const RUNS_AT_ONCE = ['svelte', 'index', 'start', 'paxos-live', 'InRoom', 'ReplayPage'];
 
 /** Chromium compiles a file with this first line in another thread, while it comes. That is a third of a page's first work. */
 export const compileHints = (): Plugin => ({

@@ -151,6 +151,8 @@ export async function writeFirstScreens(siteHome: string): Promise<void> {
     writeFileSync(
       home,
       page
+        // early.js requests these a moment later, so that they don't slow down the styles that the first paint needs.
+        .replaceAll(/<link rel="modulepreload"[^>]*>/g, '')
         .replace('<script', (script) => needed('', beyondEntry(['start'])) + script)
         .replace('</head>', `${homeStyles.join('')}</head>`)
         .replace('<div id="app"></div>', (app) => app + first),

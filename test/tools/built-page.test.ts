@@ -115,8 +115,8 @@ test('the first script begins with the hint that lets Chromium compile it while 
 
 test.each([
   ['start', ['game', 'paxos-live', 'InRoom']],
-  ['PuzzlePage', ['paxos-live', 'InRoom', 'StudentPages']],
-  ['paxos-puzzles', ['paxos-live', 'InRoom', 'StudentPages', 'paxos-viewer', 'paxos-index']],
+  ['PuzzlePage', ['start', 'paxos-live', 'InRoom', 'StudentPages']],
+  ['paxos-puzzles', ['start', 'paxos-live', 'InRoom', 'StudentPages', 'paxos-viewer', 'paxos-index']],
   ['ReplayPage', ['start', 'paxos-live', 'paxos-index']],
   ['paxos-viewer', ['start', 'paxos-live', 'paxos-index']],
   ['viewer', ['start', 'live', 'paxos-live', 'paxos-index']],
