@@ -200,6 +200,7 @@ export function sqliteStore(
     scrub: () => Promise.try(names.scrub),
     close: () =>
       Promise.try(() => {
+        if (!db.isOpen) return;
         eraser.stop();
         try {
           names.saveScrub();
