@@ -106,7 +106,7 @@ export function createApplication(options: ApplicationOptions): Application {
     lan: publicUrl === null ? lanOf(address, clock) : () => [],
     diskShare: () => disk.share,
   };
-  const host = createHost(hostDeps);
+  const host = createHost({ ...hostDeps, pacesCommits: true });
   const { rooms, classes, forks, verdicts } = host;
   const rateLimits = newRateLimits(limits, clock, options.sharedCounter);
   const clientOf = clientAddressResolver(config.trustsProxy, log);

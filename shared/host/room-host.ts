@@ -33,6 +33,7 @@ export function createRoomHost(
     store,
     clock,
     metrics,
+    pacesCommits: deps.pacesCommits,
     onError: (error, appends) => {
       const stream = appends.slice(0, STREAMS_NAMED).map((append) => append.stream);
       log.error({ error, stream: stream.join(' ') }, 'commit failed; writes that the store rejected will be retried');

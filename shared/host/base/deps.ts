@@ -18,6 +18,8 @@ export interface HostDeps {
   readonly limits: HostLimits;
   readonly log: Log;
   readonly metrics: HostMetrics;
+  /** A commit waits a moment for others while many rooms are writing. This needs a clock that runs by itself. */
+  readonly pacesCommits?: boolean;
   /** Addresses by which others in the same network reach this host. */
   readonly lan: () => readonly string[];
   /** How much of the disk budget is in use, from 0 to 1. Only a server has one. */

@@ -19,12 +19,20 @@ export interface GroupCommitOptions {
   readonly store: Store;
   readonly clock: Clock;
   readonly metrics: Pick<HostMetrics, 'commit' | 'storeFailures'>;
+  /** See `HostDeps`. */
+  readonly pacesCommits?: boolean | undefined;
   /** Called when the store fails to write these appends, or when their writer throws. */
   readonly onError: (error: unknown, appends: readonly Append[]) => void;
 }
 
 const FIRST_RETRY_MS = 100;
 const LONGEST_RETRY_MS = 2000;
+
+/**
+ * A commit costs as much as several moves, however little it holds. So commits begin `perWriterMs` apart for each room or class
+ * that has written in the last whole `periodMs`. A few rooms never wait, and hundreds share each commit with a dozen others.
+ */
+const GAP = { perWriterMs: 0.1, mostMs: 25, periodMs: 1000 };
 
 export class GroupCommit {
   readonly #options: GroupCommitOptions;
@@ -33,6 +41,9 @@ export class GroupCommit {
   readonly #idle: (() => void)[] = [];
   #busy = false;
   #stalled = false;
+  /** The writers of the current period, and how many the period before had. */
+  #period = { until: -Infinity, writers: new Set<CommitWriter>(), before: 0 };
+  #nextAt = -Infinity;
 
   constructor(options: GroupCommitOptions) {
     this.#options = options;
@@ -51,8 +62,12 @@ export class GroupCommit {
     this.#waiting.add(writer);
     if (this.#busy) return;
     this.#busy = true;
+    const { clock } = this.#options;
+    const commit = (): void => void this.#commitAll();
+    const wait = this.#nextAt - clock.now();
     // Other requests from this event loop turn join this commit. Later ones collect while the disk is busy.
-    this.#options.clock.soon(() => void this.#commitAll());
+    if (wait < 1) clock.soon(commit);
+    else clock.after(wait, commit);
   }
 
   /** Resolves when everything that was added is durable. */
@@ -63,6 +78,7 @@ export class GroupCommit {
   async #commitAll(): Promise<void> {
     const writers = [...this.#waiting];
     this.#waiting.clear();
+    if (this.#options.pacesCommits) this.#pace(writers);
     const taken = writers.map((writer) => tie(writer.take()));
     const results = await this.#persist(taken.flat());
     let at = 0;
@@ -76,6 +92,17 @@ export class GroupCommit {
     const [next] = this.#waiting;
     if (next) this.add(next);
     else for (const resolve of this.#idle.splice(0)) resolve();
+  }
+
+  #pace(writers: readonly CommitWriter[]): void {
+    const now = this.#options.clock.now();
+    const last = this.#period;
+    if (now >= last.until) {
+      const before = now < last.until + GAP.periodMs ? last.writers.size : 0;
+      this.#period = { until: now + GAP.periodMs, writers: new Set(), before };
+    }
+    for (const writer of writers) this.#period.writers.add(writer);
+    this.#nextAt = now + Math.min(GAP.mostMs, GAP.perWriterMs * this.#period.before);
   }
 
   /** An error in one room must not stop the others. That room is reloaded from its log. */
