@@ -15,18 +15,19 @@ import { posedIn, generatedIn, evidenceOf, answersTo, decideQuiz, type Quiz } fr
 import type { MeetingsState, MeetingsDecision, MeetingsEvent } from '../types.ts';
 import type { QuizCommand } from '../../base/questions.ts';
 import type { StudentContext } from '../../base/part.ts';
+import { memo } from '../../base/collections.ts';
 import { done } from '../../base/decision.ts';
 
 /** The questions that the current step offers this student. */
 export function quizAtStep(outline: Outline, state: MeetingsState, student: Student, now: number): Quiz | null {
   const traits = currentTraits(state.agenda);
-  const ticket = ticketOf(outline, state, student);
-  if (traits.ticket === 'open') return ticket;
+  if (traits.ticket === 'open') return ticketOf(outline, state, student);
   const isExtraTime =
     traits.ticket === 'finishing' &&
     state.agenda.slide === 0 &&
     timeSince(state, state.agenda.since ?? 0, now) < TICKET_GRACE_MS;
   if (!isExtraTime || !isGradedByTicket(state, state.sitting)) return null;
+  const ticket = ticketOf(outline, state, student);
   return isFinishing(outline, state, ticket) ? ticket : null;
 }
 
@@ -105,7 +106,14 @@ export function recordTicketOffer(
   return [...fixed, ...unanswered, ...offerActivity(state, 'ticket', who)];
 }
 
+const BLANK_TICKETS = memo<Quiz>();
+
 export function ticketOf(outline: Outline, state: MeetingsState, student: Student): Quiz {
+  return { ...BLANK_TICKETS([state, outline], () => blankTicket(outline, state)), who: student, student };
+}
+
+/** What everybody's ticket has in common. */
+function blankTicket(outline: Outline, state: MeetingsState): Quiz {
   const { sitting } = state;
   const { size, own, concepts: named } = ticketContents(outline, state);
   const isFocused = named.length > 0;
@@ -113,8 +121,8 @@ export function ticketOf(outline: Outline, state: MeetingsState, student: Studen
   return {
     purpose: 'ticket',
     scope: { meeting: sitting },
-    who: student,
-    student,
+    who: '',
+    student: '',
     sitting,
     ...sittingScheme(state),
     concepts,

@@ -36,7 +36,8 @@ export function ticketView(outline: Outline, state: MeetingsState, holders: read
   return TICKETS(
     [
       holders,
-      workIn(portfolio, { meeting: sitting }),
+      // Every marked game changes the work, but it holds no answers to a ticket before a question has been posed.
+      state.quizzes.size > 0 && workIn(portfolio, { meeting: sitting }),
       settings,
       ticketContents(outline, state),
       state.quizzes,

@@ -255,10 +255,20 @@ function recordWith(register: Register, own: StoredRecord): StudentRecord {
   return RECORDS([own, key, merged.length, ...merged], () => joinParts(ranked(own, merged), key));
 }
 
+/** The records that have been looked up in a register, by handle. Every view of a class looks up each student several times. */
+const LOOKED_UP = new WeakMap<Register['stored'], Map<string, StudentRecord>>();
+
 /** `handle`: a pseudonym, or the id of any of the record's parts. */
 export function recordOf(register: Register, handle: string): StudentRecord | null {
-  const part = register.stored.get(indexOf(register).byPseudonym.get(handle) ?? handle);
-  return part === undefined ? null : recordWith(register, rootOf(register, part));
+  const { stored } = register;
+  const lookedUp = LOOKED_UP.get(stored);
+  const known = lookedUp?.get(handle);
+  if (known !== undefined) return known;
+  const part = stored.get(indexOf(register).byPseudonym.get(handle) ?? handle);
+  if (part === undefined) return null;
+  const record = recordWith(register, rootOf(register, part));
+  LOOKED_UP.set(stored, (lookedUp ?? new Map<string, StudentRecord>()).set(handle, record));
+  return record;
 }
 
 const LISTS = memo<Record<'records' | 'dormant', readonly StudentRecord[]>>();

@@ -53,6 +53,8 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   readonly #reports = new Map<Student, Report>();
   /** For each absent person, a timer that fires once they count as gone. Null covers all who never connected. */
   readonly #goneTimers = new Map<ClassViewerId | null, () => void>();
+  /** The views of the update under way, which a teacher's dashboard and projector share. */
+  readonly #dashboards = new Map<string, ClassView | null>();
   readonly #since: number;
   /** False while the only changes since the last update are reports, which no student sees. */
   #concernsStudents = true;
@@ -165,12 +167,13 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     this.#concernsStudents = false;
     this.#stopGathering?.();
     this.#stopGathering = null;
+    this.#dashboards.clear();
     super.showEach();
   }
 
   protected override show(subscriber: ClassSubscriber, sent: Sent): boolean {
     if (this.#update === 'nothing' && subscriber.who !== INSTRUCTOR) return true;
-    const view = this.#viewFor(subscriber);
+    const view = subscriber.who === INSTRUCTOR ? this.#dashboardFor(subscriber, sent) : this.#viewFor(subscriber);
     if (view === null) return false;
     if (differsOnlyInCount(view, sent.view)) {
       if (this.#update !== 'everything') {
@@ -179,9 +182,17 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
       }
       this.#countsDueAt = Math.max(this.#countsDueAt, this.clock.now()) + COUNT_MS;
     }
-    if (!isSameJson(view, sent.view)) subscriber.show(view);
+    if (isSameJson(view, sent.view)) return true;
+    subscriber.show(view);
     sent.view = view;
     return true;
+  }
+
+  #dashboardFor(viewer: ClassViewer, sent: Sent): ClassView | null {
+    const key = `${viewer.teacher} ${viewer.atServer}`;
+    const view = this.#dashboards.get(key) ?? withSameRows(this.#viewFor(viewer), sent.view);
+    this.#dashboards.set(key, view);
+    return view;
   }
 
   #holdCounts(): void {
@@ -214,6 +225,13 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   #isHere(student: Student): boolean {
     return this.#tabs.has(student);
   }
+}
+
+/** Keeps the last view's object for each student who hasn't changed, so that comparisons skip it and its copy dies young. */
+function withSameRows(view: ClassView | null, last: ClassView | null): ClassView | null {
+  if (view?.role !== 'instructor' || last?.role !== 'instructor') return view;
+  const students = view.students.map((row, i) => (isSameJson(row, last.students[i]) && last.students[i]) || row);
+  return { ...view, students };
 }
 
 function differsOnlyInCount(view: ClassView, last: ClassView | null): boolean {

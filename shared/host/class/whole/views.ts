@@ -132,7 +132,9 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   const week = currentWeek(protocols, state);
   /** A student's struggle is reported once, with the device that the dashboard lists: the latest connected, or else the latest. */
   const isListed = (student: string): boolean => {
-    const present = personalData.recordOf(student)?.pseudonyms.filter((who) => state.present.has(who)) ?? [];
+    const { pseudonyms = [] } = personalData.recordOf(student) ?? {};
+    if (pseudonyms.length === 1) return true;
+    const present = pseudonyms.filter((who) => state.present.has(who));
     return student === (present.findLast((who) => presence.whereabouts(who).is === 'here') ?? present.at(-1));
   };
   const flagged = flaggedCells(state, personalData.register, personalData.of);

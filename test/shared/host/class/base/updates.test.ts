@@ -12,7 +12,7 @@ function openClass() {
   const presence = new ClassPresence(clock, ({ who }) => {
     built.push(who);
     return who === INSTRUCTOR
-      ? { role: 'instructor', ...state, ...presence.reportOf('s0') }
+      ? { role: 'instructor', students: [], ...state, ...presence.reportOf('s0') }
       : { role: 'student', ...state };
   });
   function enter(who) {
