@@ -47,10 +47,11 @@ export function armyOf(seat: Seat): number {
   return seat.length === 2 ? seat.charCodeAt(1) - 48 : NaN;
 }
 
+/** Returns the listed string where there is one, because a new string has to be hashed and compared at each lookup. */
 export function acceptorOf(army: number): Acceptor {
-  return `A${army}`;
+  return acceptorsOf(MAX_ARMIES)[army - 1] ?? `A${army}`;
 }
 
 export function proposerOf(army: number): Proposer {
-  return `P${army}`;
+  return proposersOf(MAX_ARMIES)[army - 1] ?? `P${army}`;
 }

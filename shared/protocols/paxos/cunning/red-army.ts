@@ -162,7 +162,7 @@ function endLull(field: Situation, now: number): TimedEvents | null {
 }
 
 function holder(field: Situation): (messenger: Messenger) => boolean {
-  const plan = planFor(field);
+  let plan: RedArmyIntent | undefined;
   const { survey, state } = field;
   return (messenger) => {
     const letter = letterOf(state.referee.messages, messenger.letter);
@@ -173,7 +173,9 @@ function holder(field: Situation): (messenger: Messenger) => boolean {
     if (letter.kind === 'prepare' && survey.open.some(isInHand) && field.isHasty(letter.from)) return true;
     if (isSpare(field, letter)) return !field.isStarved(letter.to);
     // A general needn't answer a resent request while the first answer is on its way.
-    return survey.isRepeat(letter) || (plan.holdsBack(letter) && !field.isUnplanned(letter));
+    if (survey.isRepeat(letter)) return true;
+    plan ??= planFor(field);
+    return plan.holdsBack(letter) && !field.isUnplanned(letter);
   };
 }
 
