@@ -2,6 +2,7 @@
 import type { Member } from '../../engine/room/events.ts';
 import type { LessonPartView } from '../../engine/room/hosting.ts';
 import { seenSeatOrRed, seatOrRedOf } from '../../engine/room/parts/members.ts';
+import type { RoomState } from '../../engine/room/state.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { VerdictFrame } from '../../wire/wire.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
@@ -142,11 +143,16 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     }
   }
 
-  /** Sends the room view only to subscribers whose own part advanced. Players must not learn of each other's cues. */
-  partsChanged(): void {
-    if (this.showing || this.#room.durable().game?.shownParts.size === 0) return;
+  /**
+   * Sends the room view only to subscribers whose own part advanced, or whom the referee has stopped in one of these new `aids`.
+   * Players must not learn of each other's cues.
+   */
+  ownPartsChanged(aids: RoomState['aids']): void {
+    const durable = this.#room.durable();
+    if (this.showing || (aids.length === 0 && durable.game?.shownParts.size === 0)) return;
     for (const [subscriber, sent] of this.sent) {
-      if (lessonPartOf(this.#room.durable(), subscriber.member) !== sent.part) this.#showRoom(subscriber, sent);
+      const wasStopped = aids.some(({ member, aid }) => member === subscriber.member && aid.type === 'stopped');
+      if (wasStopped || lessonPartOf(durable, subscriber.member) !== sent.part) this.#showRoom(subscriber, sent);
     }
   }
 

@@ -286,7 +286,7 @@ export class Room implements RegistryItem {
       this.turnedAway.follow(before.state, state);
       if (state.members !== before.state.members || state.phase !== before.state.phase) this.members.prune();
       if (changesViews(before.state, state) || begun || wasRunning !== game?.running) this.presence.changed();
-      else this.presence.partsChanged();
+      else this.presence.ownPartsChanged(state.aids.slice(before.state.aids.length));
       this.#closeIfOver();
       this.#scheduleArrival();
       this.#pending.bots.wake();
@@ -348,12 +348,13 @@ export class Room implements RegistryItem {
   }
 }
 
-/** A prediction triggers no view update. Even an unchanged view would tell the officers that a general has just accepted. */
+/** Even an unchanged view would tell the others that a general has just accepted and predicted, or that somebody has had help. */
+const PRIVATE_FIELDS: ReadonlySet<keyof RoomState> = new Set(['predictions', 'aids'] as const);
+
 function changesViews(before: RoomState, after: RoomState): boolean {
-  const fields = Object.keys(after) as (keyof RoomState)[];
-  return before.predictions === after.predictions
-    ? before !== after
-    : fields.some((field) => field !== 'predictions' && before[field] !== after[field]);
+  if (before === after) return false;
+  const changed = (Object.keys(after) as (keyof RoomState)[]).filter((field) => before[field] !== after[field]);
+  return changed.length === 0 || changed.some((field) => !PRIVATE_FIELDS.has(field));
 }
 
 /**
