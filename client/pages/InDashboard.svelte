@@ -22,7 +22,7 @@
   import { m } from '#messages';
   import Later from '../ui/parts/Later.svelte';
   import { Connection } from '../platform/net/connection.svelte.ts';
-  import { openDashboardSocket } from '../class/base/patched-socket.ts';
+  import { openDashboardSocket } from '../class/base/lean-socket.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { playableProtocols } from '../protocol.ts';
   import Notice from '../game/room/notices/Notice.svelte';

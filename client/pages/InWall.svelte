@@ -16,7 +16,7 @@
   import { projectedNames, withRosterNames } from '../class/people/roster-names.ts';
   import { m } from '#messages';
   import { Connection } from '../platform/net/connection.svelte.ts';
-  import { openDashboardSocket } from '../class/base/patched-socket.ts';
+  import { openDashboardSocket } from '../class/base/lean-socket.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { PolledValue } from '../ui/parts/ticking.svelte.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
@@ -40,7 +40,7 @@
   const protocols = classProtocols();
   // The model is created only once, because a different credential creates a new component.
   const model = untrack(
-    () => new ClassModel(playableProtocols(), new Connection(openDashboardSocket(credential.code)), credential),
+    () => new ClassModel(playableProtocols(), new Connection(openDashboardSocket(credential.code)), credential, false),
   );
   onDestroy(() => model.closeWhenAnswered());
 

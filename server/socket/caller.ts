@@ -14,7 +14,8 @@ import { NewerStream } from '#shared/host/base/log-version.ts';
 import type { SocketDeps } from './deps.ts';
 import { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
 import { RequestQueue } from '../limits/request-queue.ts';
-import { classSubscriber, RoomSocket, canTakeMore, type Socket } from './subscriber.ts';
+import { Outlet, type Socket } from './outlet.ts';
+import { classSubscriber, RoomSocket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '#shared/host/base/token-bucket.ts';
 import type { DeputyHost } from '#shared/host/room/room-view.ts';
 import type { Authorship } from '#shared/class/people/team.ts';
@@ -86,6 +87,7 @@ export class Caller implements SubscribingClient {
   readonly deps: CallerDeps;
   readonly throttle: GuessAndOpenLimits;
   readonly entered: EnteredRooms;
+  readonly outlet: Outlet;
   /** Null unless the client has asked for patches. */
   lastViews: LastViews | null = null;
   readonly #socket: Socket;
@@ -99,6 +101,8 @@ export class Caller implements SubscribingClient {
     this.deps = deps;
     this.throttle = new GuessAndOpenLimits(deps.clientOf(socket.handshake), socket, deps);
     this.entered = new EnteredRooms(this, deps.limits.roomsPerSocket);
+    // An instructor gets a larger buffer: a term's gradebook can exceed all that a player is ever sent.
+    this.outlet = new Outlet(socket, deps.clock, () => deps.limits.waitingBytes * this.#limitFactor);
     this.#socket = socket;
     this.#bucket = { tokens: deps.limits.requestsAtOnce, at: deps.clock.now(), refusedInARow: 0 };
     this.#writes = deps.rateLimits.writes.newBucket();
@@ -164,15 +168,13 @@ export class Caller implements SubscribingClient {
 
   subscribe(code: string, member: Member, deputy?: DeputyHost): RoomSocket {
     if (this.#class === null) this.throttle.uses(code);
-    return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes * this.#limitFactor, this, deputy);
+    return new RoomSocket(this.#socket, code, member, this, deputy);
   }
 
   enterClass(classroom: Classroom, who: ClassViewerId, token: string, teacher?: TeacherId): ClassSubscriber {
-    const { waitingBytes, requestsAtOnce } = this.deps.limits;
+    const { requestsAtOnce } = this.deps.limits;
     this.#leaveClass();
-    // An instructor gets a larger buffer: a term's gradebook can exceed all that a player is ever sent.
-    const mostWaiting = waitingBytes * (who === INSTRUCTOR ? INSTRUCTOR_FACTOR : 1);
-    const subscriber = classSubscriber(this.#socket, { who, teacher, token }, mostWaiting, this, () => {
+    const subscriber = classSubscriber(this.#socket, { who, teacher, token }, this, () => {
       if (this.#class?.subscriber === subscriber) this.#class = null;
     });
     this.#class = { classroom, subscriber };
@@ -289,11 +291,8 @@ export class Caller implements SubscribingClient {
   #answer(request: string, acknowledge: Acknowledge | null, answer: HandlerReply<RequestName>): void {
     const refusal = answer instanceof RawJson || answer.ok ? null : answer;
     if (refusal !== null) this.deps.metrics.refusals.add(refusal.code);
-    if (!canTakeMore(this.#socket, this.deps.limits.waitingBytes * this.#limitFactor)) return;
-    if (acknowledge !== null) acknowledge(answer);
-    else if (refusal !== null) {
-      this.#socket.emit('refused', { request, code: refusal.code, params: refusal.params });
-    }
+    if (acknowledge !== null) this.outlet.respond(request, acknowledge, answer);
+    else if (refusal !== null) this.outlet.send('refused', { request, code: refusal.code, params: refusal.params });
   }
 }
 

@@ -4,7 +4,6 @@ import { every, type Clock } from '#shared/host/base/clock.ts';
 import { OLDEST_WIRE_VERSION, PING_MS, type ClientToServer, type ServerToClient } from '#shared/wire/wire.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
 import { peerOf } from '../system/client-address.ts';
-import { BatchingServer } from './batching-websocket.ts';
 import { parser } from './packet-encoder.ts';
 import { ConnectionsByAddress, type EngineIoConnection } from './connections-per-address.ts';
 import { Caller, type CallerDeps } from './caller.ts';
@@ -40,7 +39,6 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
   const sockets: Sockets = new Server(httpServer, {
     serveClient: false,
     parser,
-    wsEngine: BatchingServer,
     // A connection can die silently. Both sides notice within the sum of these two times, which the browser is told.
     pingInterval: PING_MS,
     pingTimeout: limits.pongMs,

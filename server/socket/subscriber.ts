@@ -1,35 +1,15 @@
-/** Sends the frames of rooms and classes to one socket, as long as the client keeps reading. */
-import type { Socket as BareSocket } from 'socket.io';
+/** Sends the frames of rooms and classes to one socket. */
 import type { Member } from '#shared/engine/room/events.ts';
 import type { FollowerCounts, DebriefCursor } from '#shared/wire/debrief.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
 import type { LastViews } from '#shared/wire/view-patches.ts';
-import type { ClientToServer, LogFrame, EjectReason, ServerToClient, VerdictFrame } from '#shared/wire/wire.ts';
+import type { EjectReason, VerdictFrame } from '#shared/wire/wire.ts';
 import { isAtServer } from '../system/network-addresses.ts';
-import type { RawJson } from '#shared/host/base/json-text.ts';
+import { RawJson } from '#shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '#shared/host/room/room-presence.ts';
 import type { ClassSubscriber } from '#shared/host/class/base/presence.ts';
 import type { DeputyHost } from '#shared/host/room/room-view.ts';
-
-export type Socket = BareSocket<ClientToServer, ServerToClient>;
-
-/** Whether more may be sent to this socket. Disconnects a client that has stopped reading, before it fills the memory. */
-export function canTakeMore(socket: Socket, mostWaiting: number): boolean {
-  if (waitingBytes(socket) <= mostWaiting) return true;
-  socket.disconnect(true);
-  return false;
-}
-
-export function waitingBytes({ conn }: Pick<Socket, 'conn'>): number {
-  // Neither is in Socket.IO's types; polling has no socket of its own.
-  const { transport, writeBuffer } = conn as unknown as {
-    readonly transport: { readonly socket?: { readonly bufferedAmount?: number } };
-    readonly writeBuffer: readonly { readonly data?: { readonly length: number } }[];
-  };
-  let bytes = transport.socket?.bufferedAmount ?? 0;
-  for (const { data } of writeBuffer) bytes += data?.length ?? 0;
-  return bytes;
-}
+import type { Outlet, Socket } from './outlet.ts';
 
 /** Closes the connection, and the client reconnects. In a cluster, it then reaches the same server as the others. */
 function forceReconnect({ conn }: Socket): void {
@@ -37,6 +17,7 @@ function forceReconnect({ conn }: Socket): void {
 }
 
 interface Owner {
+  readonly outlet: Outlet;
   /** `lose` is called when a room has removed its subscriber. */
   readonly entered: { lose(subscriber: RoomSubscriber): void };
   readonly lastViews: LastViews | null;
@@ -49,54 +30,47 @@ export class RoomSocket implements RoomSubscriber {
   readonly atServer: boolean;
   readonly #socket: Socket;
   readonly #code: string;
-  readonly #mostWaiting: number;
   readonly #owner: Owner;
 
-  constructor(socket: Socket, code: string, member: Member, mostWaiting: number, owner: Owner, deputy?: DeputyHost) {
+  constructor(socket: Socket, code: string, member: Member, owner: Owner, deputy?: DeputyHost) {
     this.deputy = deputy;
     this.member = member;
     this.atServer = isAtServer(socket.handshake);
     this.#socket = socket;
     this.#code = code;
-    this.#mostWaiting = mostWaiting;
     this.#owner = owner;
   }
 
   room(view: RoomView): void {
-    if (!this.#canSend()) return;
-    const frame = this.#owner.lastViews?.roomFrame(view) ?? null;
-    if (frame === null) this.#socket.emit('room', view);
-    else this.#socket.emit('patch', frame);
+    const { lastViews, outlet } = this.#owner;
+    const frame = lastViews?.roomFrame(view) ?? null;
+    if (frame === null) outlet.send('room', view);
+    else outlet.gather('patch', new RawJson(JSON.stringify(frame)));
   }
 
   log(frame: RawJson): void {
-    // The frame is already JSON text. The cast gives it the type of its content.
-    if (this.#canSend()) this.#socket.emit('log', frame as unknown as LogFrame);
+    this.#owner.outlet.gather('log', frame);
   }
 
   verdict(frame: VerdictFrame): void {
-    if (this.#canSend()) this.#socket.emit('verdict', frame);
+    this.#owner.outlet.send('verdict', frame);
   }
 
   led(cursor: DebriefCursor | null): void {
-    if (this.#canSend()) this.#socket.emit('led', { room: this.#code, cursor });
+    this.#owner.outlet.send('led', { room: this.#code, cursor });
   }
 
   followers(followers: FollowerCounts): void {
-    if (this.#canSend()) this.#socket.emit('followers', { room: this.#code, ...followers });
+    this.#owner.outlet.send('followers', { room: this.#code, ...followers });
   }
 
   out(reason: EjectReason): void {
     this.#owner.entered.lose(this);
-    this.#socket.emit('out', reason, this.#code);
+    this.#owner.outlet.send('out', reason, this.#code);
     if (reason !== 'moved') return;
     // A deputy's own change of the passphrase can renew their pass, and its answer must go out first.
     if (this.deputy === undefined) forceReconnect(this.#socket);
     else setImmediate(forceReconnect, this.#socket);
-  }
-
-  #canSend(): boolean {
-    return canTakeMore(this.#socket, this.#mostWaiting);
   }
 }
 
@@ -104,36 +78,26 @@ export class RoomSocket implements RoomSubscriber {
 export function classSubscriber(
   socket: Socket,
   { who, teacher, token }: Pick<ClassSubscriber, 'who' | 'teacher' | 'token'>,
-  mostWaiting: number,
   owner: Owner,
   onOut: () => void,
 ): ClassSubscriber {
-  const canSend = (): boolean => canTakeMore(socket, mostWaiting);
+  const { outlet } = owner;
   return {
     who,
     teacher,
     token,
     atServer: isAtServer(socket.handshake),
     show: (view) => {
-      if (!canSend()) return;
-      if (owner.lastViews === null || view.role === 'student') socket.emit('class', view);
-      else {
-        const frame = owner.lastViews.deskFrame(view);
-        if (frame !== null) socket.emit('patch', frame);
-      }
+      if (owner.lastViews === null || view.role === 'student') return outlet.send('class', view);
+      const frame = owner.lastViews.deskFrame(view);
+      if (frame !== null) outlet.send('patch', frame);
     },
-    nudge: () => {
-      if (canSend()) socket.emit('nudged');
-    },
-    led: (cursor) => {
-      if (canSend()) socket.emit('led', { room: null, cursor });
-    },
-    followers: (followers) => {
-      if (canSend()) socket.emit('followers', { room: null, ...followers });
-    },
+    nudge: () => outlet.send('nudged'),
+    led: (cursor) => outlet.send('led', { room: null, cursor }),
+    followers: (followers) => outlet.send('followers', { room: null, ...followers }),
     out: (reason) => {
       onOut();
-      socket.emit('outOfClass', reason);
+      outlet.send('outOfClass', reason);
       if (reason === 'moved') forceReconnect(socket);
     },
   };

@@ -257,6 +257,8 @@ export function requestSchemas(protocols: BaseProtocols) {
       have: wholeNumber,
       /** The socket also stays in the rooms that it entered before. */
       beside: v.exactOptional(v.boolean()),
+      /** False: the client needs only the room's views, and is sent nothing of the game's log. */
+      log: v.exactOptional(v.boolean()),
     }),
     act: v.strictObject({ id: commandId, command: gameCommand, ...TO_ROOM }),
     arrange: v.strictObject({ id: commandId, command: roomCommand(settings), ...TO_ROOM }),
@@ -303,6 +305,8 @@ export function requestSchemas(protocols: BaseProtocols) {
       code,
       token,
       patches: v.exactOptional(v.boolean()),
+      /** From a dashboard or a projector: it takes patches, `bundle` frames and packed responses. */
+      lean: v.exactOptional(v.boolean()),
       sitIn: v.exactOptional(v.boolean()),
       attended: v.exactOptional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
     }),

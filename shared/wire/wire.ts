@@ -276,6 +276,11 @@ interface Data {
 export type Answer<Name extends RequestName> = ({ readonly ok: true } & Data[Name]) | Refused;
 export type ResponseCallback<Name extends RequestName> = (answer: Answer<Name>) => void;
 
+/** Stands for a long response to a lean page: its JSON, compressed with raw DEFLATE, in base64. */
+export interface PackedResponse {
+  readonly packed: string;
+}
+
 export type ClientToServer = {
   [Name in RequestName]: (request: Requests[Name], answer: ResponseCallback<Name>) => void;
 };
@@ -295,6 +300,8 @@ export interface ServerToClient {
   readonly class: (view: ClassView) => void;
   /** Replaces `class` and most `room` frames for an instructor who has asked for patches. */
   readonly patch: (frame: PatchFrame) => void;
+  /** For a lean page: the frames that its class's rooms have made since the last message, in order. */
+  readonly bundle: (frames: readonly (readonly ['log', LogFrame] | readonly ['patch', PatchFrame])[]) => void;
   /** This socket is no longer in the class. See `out`. */
   readonly outOfClass: (reason: EjectReason) => void;
   /** The instructor asks this student to go on. */

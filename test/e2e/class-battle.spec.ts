@@ -2,7 +2,6 @@
 import { newToken } from '#server/system/random-ids.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { SimulatedStudent } from '#shared/simulation/student.ts';
-import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, instructorAt, setSpeed } from './support/class.ts';
@@ -72,33 +71,4 @@ test('one press starts a battle, a stalled student gets a hint, and the room rea
   await expect(instructor.button(/^(Replay room|回放房间) 1$/)).toBeVisible();
   for (const leave of leaving) leave();
   await ben.page.context().close();
-});
-
-test("a dashboard's connection is compressed, and carries frames and long requests", async ({ page, baseURL }) => {
-  const frames = [];
-  page.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => frames.push(payload)));
-  const instructor = await instructorAt(page);
-  await expect.poll(() => frames).toContain('2');
-  const leave = diligentStudent(baseURL, instructor.code, '张伟');
-  await expect(page.getByText('张伟')).toBeVisible();
-  await instructor.button('Start a battle').click();
-  await expect(instructor.card(1)).toContainText('Battle 1');
-  leave();
-  expect(frames.filter((frame) => /^42\["patch".*张伟/.test(frame))).not.toEqual([]);
-
-  // Chromium sends a long message in fragments, and the second request refers back to the first.
-  const seen = await page.evaluate(async (version) => {
-    const socket = new WebSocket(`ws://${location.host}/socket.io/?EIO=4&transport=websocket&compress=1`);
-    const next = (start) =>
-      new Promise((resolve) =>
-        socket.addEventListener('message', ({ data }) => data.startsWith(start) && resolve(data)),
-      );
-    await next('0');
-    socket.send(`40{"version":${version}}`);
-    await next('40');
-    const code = Array.from({ length: 5000 }, () => crypto.randomUUID()).join('');
-    for (const [i, one] of [code, code.slice(-1000)].entries()) socket.send(`42${i}["look",{"code":"${one}"}]`);
-    return [socket.extensions, ...(await Promise.all([next('430'), next('431')]))];
-  }, WIRE_VERSION);
-  expect(seen).toEqual(['permessage-deflate', ...Array(2).fill(expect.stringContaining('bad-request'))]);
 });

@@ -2,8 +2,8 @@
  * npm run --silent bench -- capacity [--classes N] [--seconds N] [--beside CHECKOUT]
  *
  * Finds how many full classes can play battles at once on one core, with no connection lost and 95% of the moves
- * answered within 100 ms. Each attempt has a new server. `--classes` makes only one attempt, with that many. Prints
- * tables, then one line of JSON.
+ * answered within 100 ms. Each attempt has a new server. `--classes` makes only one attempt, with that many, and `--beside` then compares its costs.
+ * Prints tables, then one line of JSON.
  */
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -43,8 +43,9 @@ const newFolder = temporaryFolders('bench-capacity-');
 
 async function attempt(checkout: string, classes: number) {
   const env = { DATA: newFolder(), LIMITS: JSON.stringify(limitsFor(classes)) };
-  const { server, version } = await startCheckout(checkout, env);
-  const halls = Array.from({ length: classes }, () => new FullHall(server, version, BATTLE_AGENDAS.free));
+  const started = await startCheckout(checkout, env);
+  const { server } = started;
+  const halls = Array.from({ length: classes }, () => new FullHall(started, BATTLE_AGENDAS.free));
   try {
     for (const hall of halls) await hall.join(LIMITS.students, 0);
     for (const hall of halls) await hall.begin();
@@ -62,6 +63,7 @@ async function attempt(checkout: string, classes: number) {
       p95MoveMs,
       movesPerSecond: Math.round(moves.length / SECONDS),
       peakMB: Math.round(server.memory('VmHWM') / 1024),
+      serverCpuSeconds: rounded((server.cpu() - before.server) / 1000),
       serverBusy: rounded((server.cpu() - before.server) / milliseconds),
       loadBusy: rounded((user + system) / 1000 / milliseconds),
     };
@@ -94,6 +96,12 @@ await buildIfStale();
 const ours = await capacityOf(ROOT);
 const beside = values.beside === undefined ? undefined : await capacityOf(values.beside);
 const perBeside = beside && rounded(ours.classes / beside.classes);
+const [one, other] = CLASSES === null ? [] : [ours.attempts[0], beside?.attempts[0]];
+const costs = one &&
+  other && {
+    cpuPerBeside: rounded(one.serverCpuSeconds / other.serverCpuSeconds),
+    memoryPerBeside: rounded(one.peakMB / other.peakMB),
+  };
 const machine = { cpu: cpus()[0]?.model, node: process.version, pinned: serverCore !== null };
-console.log(JSON.stringify({ bench: 'capacity', ...ours, ...machine, perBeside, beside }));
+console.log(JSON.stringify({ bench: 'capacity', ...ours, ...machine, perBeside, ...costs, beside }));
 process.exit(0);

@@ -1,5 +1,5 @@
 /**
- * npm run --silent bench -- class [--students N] [--seconds N] [--busy] [--devices] [--beside CHECKOUT]
+ * npm run --silent bench -- class [--students N] [--seconds N] [--busy] [--devices] [--slow-line] [--beside CHECKOUT]
  *
  * A class joins from one address, plays battles and goes on to a discussion, under the server's default limits. Prints
  * tables, then one line of JSON.
@@ -7,7 +7,7 @@
  * The stages last until everyone has joined (`atOnce`), has a battle (`start`), has played for `--seconds` (`play`), until the
  * dashboard has the shortlist (`discuss`), and until everyone has the first question (`ask`) and has voted (`vote`). `small` has the
  * same for a class of 40. `--busy` puts five busy processes on the server's core. `--devices` measures only a class that comes back on
- * second devices.
+ * second devices. `--slow-line` measures only a dashboard and a projector that share 2 Mbit/s, and are reloaded after `--seconds`.
  */
 import { parseArgs } from 'node:util';
 import { LIMITS } from '#server/limits/limits.ts';
@@ -16,6 +16,7 @@ import { buildIfStale } from '../build.ts';
 import { ROOT } from '../command.ts';
 import { FullHall } from './support/full-hall.ts';
 import { keepCoreBusy, requireBuilt, startCheckout } from './support/server-process.ts';
+import { slowLineTo } from './support/slow-line.ts';
 import { rounded } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 import { report, type Targets } from './support/targets.ts';
@@ -43,6 +44,10 @@ const TARGETS: Targets = {
       'The CPU time for 400 students who type their names on second devices, relative to 100. In step with the class, it would be 4.',
   },
   pairedGrowth: { most: 5, about: 'The same if they also pair those devices, and one in ten mistypes the code.' },
+  'reload.seconds': {
+    most: 10,
+    about: 'Until a dashboard and a projector on one slow line have every room again.',
+  },
   drops: { most: 0, about: 'Connections that were lost, also with --busy.' },
   peakMB: { most: 400, about: 'The server’s highest resident memory.' },
 };
@@ -53,6 +58,7 @@ const { values } = parseArgs({
     seconds: { type: 'string', default: '180' },
     busy: { type: 'boolean', default: false },
     devices: { type: 'boolean', default: false },
+    'slow-line': { type: 'boolean', default: false },
     beside: { type: 'string' },
   },
 });
@@ -60,6 +66,7 @@ const STUDENTS = Number(values.students ?? LIMITS.students);
 const SECONDS = Number(values.seconds);
 const SMALL_CLASS = 40;
 const BUSY_PROCESSES = 5;
+const SLOW_LINE_BITS = 2e6;
 /** In a gradual join, this many students arrive in a second. */
 const ARRIVALS = 400 / 30;
 
@@ -73,15 +80,15 @@ const newFolder = temporaryFolders('bench-class-');
 /** Returns a function that runs `use` on a new server of this checkout. */
 function hallsIn(checkout: string) {
   return async <Figures>(use: (hall: FullHall) => Promise<Figures>): Promise<Figures> => {
-    const { server, version } = await startCheckout(checkout, { DATA: newFolder() });
+    const started = await startCheckout(checkout, { DATA: newFolder() });
     const stopBusy = keepCoreBusy(values.busy ? BUSY_PROCESSES : 0);
-    const hall = new FullHall(server, version, BATTLE_AGENDAS.free);
+    const hall = new FullHall(started, BATTLE_AGENDAS.free);
     try {
       return await use(hall);
     } finally {
       stopBusy();
       hall.close();
-      await server.stop();
+      await started.server.stop();
     }
   };
 }
@@ -132,6 +139,17 @@ async function deviceGrowthIn(inHall: ReturnType<typeof hallsIn>) {
   return { typedCpuMs: typed.cpuMs, typedGrowth: typed.growth, pairedCpuMs: paired.cpuMs, pairedGrowth: paired.growth };
 }
 
+async function reloadOnSlowLine(hall: FullHall) {
+  hall.dashboardPort = await slowLineTo(hall.server.port, SLOW_LINE_BITS);
+  await hall.join(STUDENTS, 0);
+  await hall.start();
+  await hall.play(SECONDS);
+  const reload = await shown('reload', hall.reload());
+  // A ping that was held up behind the reload would time out in these seconds.
+  await hall.play(15);
+  return { reload, drops: hall.drops };
+}
+
 if (values.beside !== undefined) requireBuilt(values.beside);
 const inOther = values.beside === undefined ? null : hallsIn(values.beside);
 await buildIfStale();
@@ -139,6 +157,11 @@ const inOurs = hallsIn(ROOT);
 
 if (values.devices) {
   report(await deviceGrowthIn(inOurs), TARGETS);
+  process.exit(0);
+}
+
+if (values['slow-line']) {
+  report({ ...(await inOurs(reloadOnSlowLine)), beside: await inOther?.(reloadOnSlowLine) }, TARGETS);
   process.exit(0);
 }
 

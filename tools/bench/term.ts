@@ -7,7 +7,6 @@
  * Each meeting has ten new pictures of 480 kB, and is held for each of four sections. The server restarts in between, and the
  * benchmark fails unless every student ends with all of their marks. Each time to open is the best of eleven.
  */
-import { MessageCompression } from '#server/socket/message-compression.ts';
 import { databaseFileIn } from '#server/store/open-data-folder.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 import type { ServerStore } from '#shared/host/base/store.ts';
@@ -22,7 +21,10 @@ const TARGETS: Targets = {
   refused: { most: 0, about: 'Refused requests, apart from races such as a move just after dawn.' },
   openByStudents: { most: 12, about: 'CPU time to open a class of 300, relative to one of 30.' },
   openByMeetings: { most: 2, about: 'The same after the last meeting, relative to after the first.' },
-  dashboardMB: { most: 4, about: 'Compressed data sent to the dashboard in a meeting of 200.' },
+  dashboardMB: {
+    most: 20,
+    about: 'Data sent to the dashboard in a meeting of 200. That is a thirtieth of a line of 2 Mbit/s.',
+  },
   'tabs.*.coldMs': {
     most: 1000,
     about: 'Until Meetings, Students and Marks have their data, just after the class was loaded.',
@@ -103,18 +105,11 @@ async function compareOpenings(title: string, large: Week, small: Week): Promise
   return Math.max(...Object.values(rows).map(({ ratio }) => ratio));
 }
 
-/** The bytes of these messages by kind, before compression and as the server's WebSocket sends them. */
-function bytesOf(messages: readonly Message[]) {
-  const compression = new MessageCompression({});
-  const framed = (bytes: number): number => bytes + (bytes < 126 ? 2 : bytes < 2 ** 16 ? 4 : 10);
-  const kinds = new Map<string, { json: number; sent: number }>();
-  for (const { name, text } of messages) {
-    const kind = name === 'patch' ? (/^42\["patch",\{"number":\d+,"room"/.test(text) ? 'room' : 'class') : name;
-    const { json = 0, sent = 0 } = kinds.get(kind) ?? {};
-    const bytes = Buffer.byteLength(text);
-    kinds.set(kind, { json: json + bytes, sent: sent + framed(compression.deflate(text)?.length ?? bytes) });
-  }
-  return kinds;
+/** The bytes of these messages by name. */
+function bytesOf(messages: readonly Message[]): ReadonlyMap<string, number> {
+  const bytes = new Map<string, number>();
+  for (const { name, text } of messages) bytes.set(name, (bytes.get(name) ?? 0) + Buffer.byteLength(text));
+  return bytes;
 }
 
 async function watchMeeting(students: number): Promise<ReturnType<typeof bytesOf>> {
@@ -138,14 +133,7 @@ if (![STUDENTS, WEEKS].every((number) => Number.isInteger(number) && number >= 1
 }
 
 const received = await watchMeeting(scaled(200));
-console.table(
-  Object.fromEntries(
-    [...received].map(([kind, { json, sent }]) => [
-      kind,
-      { 'MB of JSON': megabytes(json), 'MB sent': megabytes(sent) },
-    ]),
-  ),
-);
+console.table(Object.fromEntries([...received].map(([name, bytes]) => [name, { MB: megabytes(bytes) }])));
 const large = (await teachWeeks(scaled(300), 1)).last;
 const small = (await teachWeeks(scaled(30), 1)).last;
 const openByStudents = await compareOpenings('by students', large, small);
@@ -172,9 +160,7 @@ report(
     openByStudents,
     openByMeetings,
     tabs,
-    dashboardMB: megabytes(sum([...received.values()].map(({ sent }) => sent))),
-    dashboardJsonMB: megabytes(sum([...received.values()].map(({ json }) => json))),
-    classJsonMB: megabytes(sum(['enterClass', 'class'].map((kind) => received.get(kind)?.json ?? 0))),
+    dashboardMB: megabytes(sum(received.values())),
   },
   TARGETS,
 );

@@ -78,6 +78,7 @@ export class ClassModel {
   readonly #protocols: RoomProtocols;
   readonly #connection: Connection;
   readonly #credential: Credential;
+  readonly #needsLogs: boolean;
   readonly #outbox: Outbox<ClassOrder>;
   readonly #rejoin: Rejoin<'enterClass'>;
   /** When the user last arrived, and at which meeting. `asked` until the server has answered. */
@@ -92,8 +93,9 @@ export class ClassModel {
     | { readonly refusal: Refused | Offline | null; readonly isDone: (view: DashboardView) => boolean }
     | undefined;
 
-  /** The model takes ownership of the connection. */
-  constructor(protocols: RoomProtocols, connection: Connection, credential: Credential) {
+  /** The model takes ownership of the connection. Without `needsLogs`, a room's game is followed only once a card shows it. */
+  constructor(protocols: RoomProtocols, connection: Connection, credential: Credential, needsLogs = true) {
+    this.#needsLogs = needsLogs;
     this.#protocols = protocols;
     this.#connection = connection;
     this.#credential = credential;
@@ -306,7 +308,13 @@ export class ClassModel {
   #enterRoom(code: string): RoomModel {
     const room = this.rooms.get(code);
     if (room?.trouble === null) return room;
-    return new RoomModel(this.#protocols, this.#connection, { code, token: this.#credential.token }, true);
+    return new RoomModel(
+      this.#protocols,
+      this.#connection,
+      { code, token: this.#credential.token },
+      true,
+      this.#needsLogs,
+    );
   }
 
   #setRooms(rooms: Rooms): void {

@@ -87,6 +87,7 @@ export class RoomModel {
   readonly #rejoin: Rejoin<'enter'>;
   readonly #stopListening: () => void;
   #log = $state.raw<OwnLog | null>(null);
+  #needsLog: boolean;
   /** The log at the time of the last `enter` request. */
   #asked: OwnLog | null = null;
   /** Record requests in flight, by session. They are shared because the page and the library need a record at the same moment. */
@@ -98,8 +99,18 @@ export class RoomModel {
   /** Whether the home page lists a link back to this room. Null until the first room view. */
   #listed: boolean | null = null;
 
-  /** `beside`: another object owns the connection, and uses it for other rooms too. */
-  constructor(protocols: RoomProtocols, connection: Connection, credential: Credential, beside = false) {
+  /**
+   * `beside`: another object owns the connection, and uses it for other rooms too. Without `needsLog`, the model has only the
+   * room's views until `followLog` is called.
+   */
+  constructor(
+    protocols: RoomProtocols,
+    connection: Connection,
+    credential: Credential,
+    beside = false,
+    needsLog = true,
+  ) {
+    this.#needsLog = needsLog;
     this.protocols = protocols;
     this.games = new RoomGameSaver(protocols, library, (session) => this.record(session));
     this.#connection = connection;
@@ -232,6 +243,12 @@ export class RoomModel {
     return left === null ? null : this.#seenAt + left;
   }
 
+  followLog(): void {
+    if (this.#needsLog) return;
+    this.#needsLog = true;
+    this.#rejoin.refresh();
+  }
+
   close(): void {
     this.#rejoin.close();
     this.#outbox.close();
@@ -284,7 +301,7 @@ export class RoomModel {
     this.#asked = this.#log;
     const { session, have } = this.#log ?? { session: null, have: 0 };
     const beside = this.#beside ? { beside: true } : {};
-    return { ...this.#credential, session, have, ...beside };
+    return { ...this.#credential, session, have, ...beside, ...(!this.#needsLog && { log: false }) };
   }
 
   #entered({ room, log, verdict, led }: Extract<Answer<'enter'>, { ok: true }>): void {
@@ -328,7 +345,7 @@ export class RoomModel {
     const { game, you } = room;
     if (game?.session !== this.verdict?.session) this.verdict = null;
     if (game?.session !== this.ending?.session) this.ending = null;
-    const isNew = game !== null && this.#log?.isOf(game, you) !== true;
+    const isNew = this.#needsLog && game !== null && this.#log?.isOf(game, you) !== true;
     if (isNew) {
       this.#log = new OwnLog(this.#load(game.header), game, you);
       this.ownSession = null;

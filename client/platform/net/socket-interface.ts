@@ -13,15 +13,14 @@ interface OwnEvents {
   readonly ping: () => void;
 }
 
-/** The frames that a page handles. `withPatches` turns patches into them. */
-export type ServerFrames = Omit<ServerToClient, 'refused' | 'patch'>;
+/** The frames that a page handles. `leanSocket` turns patches and bundles into them. */
+export type ServerFrames = Omit<ServerToClient, 'refused' | 'patch' | 'bundle'>;
 
 export type SocketEvents = OwnEvents & Omit<ServerToClient, 'refused'>;
 
 export interface SocketOptions {
   /** A socket for a single request. It skips the WebSocket upgrade, because it would close before the upgrade finishes. */
   readonly brief?: boolean;
-  readonly compress?: boolean;
 }
 
 export interface ClientSocket {
@@ -38,7 +37,7 @@ export interface ClientSocket {
 const library = (): Promise<typeof import('socket.io-client')> => import('socket.io-client');
 
 /** Connects to this origin by any transport. In a cluster, sockets with the same `home` share a server. */
-export function connectSocket(home: string, { brief = false, compress = false }: SocketOptions = {}): ClientSocket {
+export function connectSocket(home: string, { brief = false }: SocketOptions = {}): ClientSocket {
   let socket: Socket | null = null;
   let wanted = false;
   const listening: ((line: Socket) => void)[] = [];
@@ -69,7 +68,7 @@ export function connectSocket(home: string, { brief = false, compress = false }:
       if (isSettled()) return;
       socket = io({
         path: `${BASE_PATH}/socket.io`,
-        query: { home, version: WIRE_VERSION, ...(compress && { compress: 1 }) },
+        query: { home, version: WIRE_VERSION },
         upgrade: !brief,
         auth: (send) => send({ version: WIRE_VERSION, replaces: last ?? tabStorage.recall(key) }),
         forceNew: true,

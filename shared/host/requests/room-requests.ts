@@ -35,7 +35,7 @@ type RoomRequests = {
 };
 
 export const ROOM_HANDLERS = {
-  enter: async (caller, { code, token, session: game, have, beside = false }) => {
+  enter: async (caller, { code, token, session: game, have, beside = false, log: needsLog = true }) => {
     const { entered, deps } = caller;
     if (!entered.mayEnter(code)) return refused('too-many', { seconds: 60 });
     const room = await deps.rooms.find(code);
@@ -54,7 +54,7 @@ export const ROOM_HANDLERS = {
     room.turnedAway.delete(caller);
     const subscriber = entered.enter(room, member, beside, deputy);
     return (respond) => {
-      room.presence.follow(subscriber, game, have, (log) => {
+      const answer = (log: RawJson | Refused | null): void => {
         // The room may have been evicted while the log was read.
         if (entered.in(code)?.subscriber !== subscriber) {
           respond(refused('moved'));
@@ -67,7 +67,9 @@ export const ROOM_HANDLERS = {
         const { cursor } = room.presence.presenter;
         const led = cursor !== null && { led: cursor };
         respond(jsonObject({ ok: true, room: room.viewFor(subscriber), log, verdict, ...led }));
-      });
+      };
+      if (needsLog) room.presence.follow(subscriber, game, have, answer);
+      else answer(null);
     };
   },
 

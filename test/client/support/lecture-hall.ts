@@ -4,7 +4,8 @@ import { InProcessServer } from '../../../tools/bench/support/in-process-server.
 import { ClassModel } from '#client/class/base/class-model.svelte.ts';
 import { RoomModel } from '#client/game/model/room-model.svelte.ts';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
-import { withPatches } from '#client/class/base/patched-socket.ts';
+import { leanSocket } from '#client/class/base/lean-socket.ts';
+import { Outlet } from '#server/socket/outlet.ts';
 import { playedIn } from '#shared/class/base/protocol.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { ClassPresence } from '#shared/host/class/base/presence.ts';
@@ -33,7 +34,7 @@ export class LectureHall {
   /** `kind`: `room`, `student`, or `desk` for a dashboard or a projector. */
   open(kind, { code, token }) {
     const line = new PoorLine(this.server);
-    const connection = new Connection(kind === 'desk' ? withPatches(line) : line);
+    const connection = new Connection(kind === 'desk' ? leanSocket(line) : line);
     const model = new (kind === 'room' ? RoomModel : ClassModel)(OFFERED_PROTOCOLS, connection, { code, token });
     const page = { kind, code, token, line, model };
     this.pages.push(page);
@@ -79,14 +80,17 @@ export class LectureHall {
     await this.server.settle();
   }
 
-  /** A class sends its views a moment after a change. A game may end in that moment, which is another change. */
+  /** A class sends its views, and a dashboard's bundles, a moment after a change. A game may end in that moment, which is another change. */
   async flush() {
     const changed = vi.spyOn(ClassPresence.prototype, 'changed');
+    const gather = vi.spyOn(Outlet.prototype, 'gather');
     do {
       changed.mockClear();
+      gather.mockClear();
       this.server.clock.advance(100);
       for (let packets = 0; packets < 4; packets += 1) await this.carry();
-    } while (changed.mock.calls.length > 0);
+    } while (changed.mock.calls.length + gather.mock.calls.length > 0);
+    gather.mockRestore();
     changed.mockRestore();
   }
 

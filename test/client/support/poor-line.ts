@@ -2,10 +2,22 @@
  * A page's socket to a server in this process, over a line that is slow, stalls and is cut. Like long polling, it hands on
  * all that has piled up in one go, with no turn for promises in between. It runs on the test's clock.
  */
+import { PING_MS } from '#shared/wire/wire.ts';
 import { LIMITS } from '#server/limits/limits.ts';
 
-const FRAMES = ['room', 'log', 'verdict', 'out', 'class', 'patch', 'outOfClass', 'nudged', 'led', 'followers'];
-const PING_MS = 2500;
+const FRAMES = [
+  'room',
+  'log',
+  'verdict',
+  'out',
+  'class',
+  'patch',
+  'bundle',
+  'outOfClass',
+  'nudged',
+  'led',
+  'followers',
+];
 /** After this much silence, each end gives the connection up. */
 const SILENCE_MS = PING_MS + LIMITS.pongMs;
 

@@ -1,6 +1,7 @@
 /** What waits for a client that does not read is counted where Socket.IO keeps it: a version that keeps it elsewhere fails. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { canTakeMore, waitingBytes, type Socket } from '#server/socket/subscriber.ts';
+import { Outlet, waitingBytes, type Socket } from '#server/socket/outlet.ts';
+import { systemClock } from '#server/system/system-clock.ts';
 import { RawSocket } from '../../support/raw-socket.ts';
 import { startSocketIo, type SocketIo } from '../../support/socket-io.ts';
 
@@ -42,8 +43,9 @@ test('over polling, unfetched bytes count as waiting, and a client over the limi
   sendAll(socket);
   const each = `2["out","moved","${TEXT}"]`.length;
   expect(waitingBytes(socket)).toBe(COUNT * each);
-  expect(canTakeMore(socket, COUNT * each)).toBe(true);
+  const outlet = new Outlet(socket, systemClock, () => COUNT * each);
+  outlet.send('nudged');
   expect(socket.connected).toBe(true);
-  expect(canTakeMore(socket, COUNT * each - 1)).toBe(false);
+  outlet.send('nudged');
   expect(socket.connected).toBe(false);
 });

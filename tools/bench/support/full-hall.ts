@@ -12,7 +12,7 @@ import type { StudentView } from '#shared/wire/class-view.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
 import { RECONNECTION, type Answer, type ResponseCallback } from '#shared/wire/wire.ts';
-import type { ServerProcess } from './server-process.ts';
+import type { ServerProcess, StartedCheckout } from './server-process.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
 import { percentile, rounded } from './speed.ts';
 
@@ -49,15 +49,15 @@ class Page {
   ready: () => Promise<unknown> = () => until(() => this.socket.connected);
   readonly #hall: FullHall;
 
-  constructor(hall: FullHall, compress = false) {
+  constructor(hall: FullHall, isDashboard = false) {
     this.#hall = hall;
-    this.socket = io(`http://127.0.0.1:${hall.server.port}`, {
+    this.socket = io(`http://127.0.0.1:${isDashboard ? hall.dashboardPort : hall.server.port}`, {
       auth: { version: hall.version },
       forceNew: true,
       transports: ['websocket'],
       ...RECONNECTION,
-      // Chromium compresses every message that it sends, however short.
-      ...(compress && { query: { compress: 1 }, perMessageDeflate: { threshold: 0 } }),
+      // The dashboard of release 0.11.0 asks for compression, and Chromium then compresses every message, however short.
+      ...(isDashboard && !hall.isLean && { query: { compress: 1 }, perMessageDeflate: { threshold: 0 } }),
     });
     this.on = this.socket.on.bind(this.socket);
     this.socket.io.on('open', () =>
@@ -73,7 +73,7 @@ class Page {
       if (!this.socket.active) this.socket.connect();
       if (isMoving) return;
       hall.drops += 1;
-      console.error(`… ${compress ? 'a dashboard' : 'a student'} dropped: ${reason}`);
+      console.error(`… ${isDashboard ? 'a dashboard' : 'a student'} dropped: ${reason}`);
     });
   }
 
@@ -106,9 +106,13 @@ export class FullHall {
   readonly server: ServerProcess;
   /** The server's wire version. */
   readonly version: number;
+  /** Whether the server knows lean pages. */
+  readonly isLean: boolean;
+  /** Where the dashboard and the projector connect. */
+  dashboardPort: number;
   /** How many connections have ended that their pages neither closed nor were told to make again. */
   drops = 0;
-  /** The bytes of all the messages that its pages have received, before compression. */
+  /** The bytes of all the messages that its pages have received. */
   received = 0;
   /** The pages' own requests since the last change of step. */
   readonly waits: { readonly name: RequestName; readonly ms: number }[] = [];
@@ -118,12 +122,16 @@ export class FullHall {
   readonly #timers: NodeJS.Timeout[] = [];
   readonly #plan: readonly MeetingStep[];
   #code = '';
+  readonly #token = newToken();
+  #projector!: Page;
   #desk!: { readonly page: Page; readonly dashboard: SimulatedDashboard };
   /** The students' time, which stands still while the class changes its step, so that those figures include no moves. */
   #thought = { ms: 0, since: null as number | null };
 
-  /** `version` and `plan` are those that the server's own pages send. */
-  constructor(server: ServerProcess, version: number, plan: readonly MeetingStep[]) {
+  /** `plan` is one that the server's own pages send. */
+  constructor({ server, version, isLean }: StartedCheckout, plan: readonly MeetingStep[]) {
+    this.isLean = isLean;
+    this.dashboardPort = server.port;
     this.#plan = plan;
     this.server = server;
     this.version = version;
@@ -136,13 +144,10 @@ export class FullHall {
 
   /** Opens the class, and the students join it at an even pace over `seconds`. */
   async join(students: number, seconds: number) {
-    const token = newToken();
     const opener = new Page(this);
-    this.#code = (await opener.ask('openClass', { token, plan: [...this.#plan] })).code;
+    this.#code = (await opener.ask('openClass', { token: this.#token, plan: [...this.#plan] })).code;
     opener.socket.disconnect();
-    this.#desk = await this.#openDashboard(token);
-    // The projector follows the class and its rooms in the same way.
-    await this.#openDashboard(token);
+    await this.#openDashboards();
     const cpu = this.server.cpu();
     const from = performance.now();
     const took = await Promise.all(
@@ -194,6 +199,20 @@ export class FullHall {
       await this.#think(wait(1000 * seconds));
       const { moves } = this;
       return { moves: moves.length, medianMoveMs: percentile(moves, 0.5), p95MoveMs: percentile(moves, 0.95) };
+    });
+  }
+
+  /** Reloads the dashboard and the projector at once, while the students play on. Lasts until both have every room. */
+  reload() {
+    const pages = (): readonly Page[] => [this.#desk.page, this.#projector];
+    const comeBack = async (): Promise<void> => {
+      for (const { socket } of pages()) socket.disconnect();
+      await this.#openDashboards();
+      await until(() => pages().every(({ unanswered }) => unanswered === 0));
+    };
+    return this.#measure(async () => {
+      await this.#think(comeBack());
+      return {};
     });
   }
 
@@ -268,9 +287,19 @@ export class FullHall {
     return this.#desk.page.ask('teach', { id: newToken(), command });
   }
 
-  async #openDashboard(token: string) {
+  async #openDashboards(): Promise<void> {
+    const [desk, projector] = await Promise.all([this.#openDashboard(false), this.#openDashboard(true)]);
+    this.#desk = desk;
+    this.#projector = projector.page;
+  }
+
+  async #openDashboard(isProjector: boolean) {
     const page = new Page(this, true);
-    const dashboard = new SimulatedDashboard(page, { code: this.#code, token });
+    const dashboard = new SimulatedDashboard(
+      page,
+      { code: this.#code, token: this.#token },
+      { isProjector, isLean: this.isLean },
+    );
     let isIn = false;
     page.on('connect', () => void dashboard.enter().then(() => (isIn = true)));
     page.on('disconnect', () => (isIn = false));

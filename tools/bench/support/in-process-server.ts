@@ -15,7 +15,7 @@ import { LIMITS } from '#server/limits/limits.ts';
 import { newRateLimits } from '#server/limits/rate-limiters.ts';
 import { ClassPassword } from '#server/socket/class-password.ts';
 import { Caller, type CallerDeps } from '#server/socket/caller.ts';
-import type { Socket } from '#server/socket/subscriber.ts';
+import type { Socket } from '#server/socket/outlet.ts';
 import { awakeClock } from '#server/system/awake-clock.ts';
 import { newMetrics } from '#server/system/metrics.ts';
 import { randomIds } from '#server/system/random-ids.ts';

@@ -8,7 +8,6 @@ import { createServer } from 'node:http';
 import path from 'node:path';
 import { Server, type ServerOptions, type Socket } from 'socket.io';
 import { WebSocketServer, type WebSocket } from 'ws';
-import { BatchingServer } from '#server/socket/batching-websocket.ts';
 import { parser } from '#server/socket/packet-encoder.ts';
 import { WATCHER } from './contender.ts';
 import { connect, transaction } from '#server/store/sqlite.ts';
@@ -84,7 +83,7 @@ function groupCommitIn(folder: string): Gate {
 
 const [kind, folder = ''] = process.argv.slice(2);
 if (kind === 'ws') relayOnWs();
-else if (kind === 'durable') relayOnSocketIo({ wsEngine: BatchingServer, parser }, groupCommitIn(folder));
+else if (kind === 'durable') relayOnSocketIo({ parser }, groupCommitIn(folder));
 else relayOnSocketIo({}, (_board, _letter, deliver) => deliver());
 server.listen(0, '127.0.0.1', () => {
   console.log(`http://127.0.0.1:${(server.address() as { port: number }).port}`);

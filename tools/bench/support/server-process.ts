@@ -47,15 +47,20 @@ export async function importFrom<Module>(checkout: string, file: string): Promis
   return (await import(pathToFileURL(path.resolve(checkout, file)).href)) as Module;
 }
 
-/** Starts the built server of a checkout. `version` is the wire version that its own pages send. */
-export async function startCheckout(
-  checkout: string,
-  env: Contender['env'],
-): Promise<{ readonly server: ServerProcess; readonly version: number }> {
+export interface StartedCheckout {
+  readonly server: ServerProcess;
+  /** The wire version that its own pages send. */
+  readonly version: number;
+  /** Whether its dashboard asks for lean traffic, which came after release 0.11.0. */
+  readonly isLean: boolean;
+}
+
+/** Starts the built server of a checkout. */
+export async function startCheckout(checkout: string, env: Contender['env']): Promise<StartedCheckout> {
   const { WIRE_VERSION } = await importFrom<{ readonly WIRE_VERSION: number }>(checkout, 'shared/wire/wire.ts');
   const command = [path.resolve(checkout, 'dist/server/main.js')];
   const server = await ServerProcess.start({ name: checkout, command, env: { LOG_LEVEL: 'warn', ...env } });
-  return { server, version: WIRE_VERSION };
+  return { server, version: WIRE_VERSION, isLean: existsSync(path.resolve(checkout, 'server/socket/outlet.ts')) };
 }
 
 export class ServerProcess {

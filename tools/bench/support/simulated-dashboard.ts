@@ -1,14 +1,24 @@
-/** Makes the requests of an instructor's dashboard that stays on its Now tab: it enters the class and every room. */
+/** Makes the requests of an instructor's dashboard that stays on its Now tab, or of a projector: it enters the class and every room. */
+import { unpacked } from '#client/class/base/packed-response.ts';
 import { votingRoundOf } from '#shared/class/meetings/discussion/open-discussion.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
-import { LastViews } from '#shared/wire/view-patches.ts';
+import { LastViews, type PatchFrame } from '#shared/wire/view-patches.ts';
 import type { Answer, LogFrame } from '#shared/wire/wire.ts';
 import type { Line } from './in-process-server.ts';
 
 /** As in client/class/meetings/steps/discuss/watch-votes.svelte.ts. */
 const NOTES_MS = { busy: 2000, quiet: 10_000 };
+
+/** As in client/class/meetings/steps/WallBattles.svelte: with more rooms, a projector shows only their scores. */
+const MOST_PROJECTED_GAMES = 24;
+
+interface Options {
+  readonly isProjector?: boolean;
+  /** False for the server of release 0.11.0, whose pages took patches alone, and followed every game. */
+  readonly isLean?: boolean;
+}
 
 export class SimulatedDashboard {
   readonly #line: Pick<Line, 'on' | 'emit' | 'ask'>;
@@ -17,10 +27,16 @@ export class SimulatedDashboard {
   readonly #sessions = new Map<string, string | null>();
   /** How many events of each game have come. */
   readonly #have = new Map<string | null, number>();
+  readonly #options: Required<Options>;
   #last: LastViews | null = null;
   readonly #fetched = new Map<string, { readonly text: string; readonly at: number }>();
 
-  constructor(line: Pick<Line, 'on' | 'emit' | 'ask'>, credential: { readonly code: string; readonly token: string }) {
+  constructor(
+    line: Pick<Line, 'on' | 'emit' | 'ask'>,
+    credential: { readonly code: string; readonly token: string },
+    { isProjector = false, isLean = true }: Options = {},
+  ) {
+    this.#options = { isProjector, isLean };
     this.#line = line;
     this.#credential = credential;
     line.on('log', (frame) => this.#seeLog(frame));
@@ -28,11 +44,12 @@ export class SimulatedDashboard {
       this.#last?.keepRoom(room);
       this.#showRoom(room);
     });
-    line.on('patch', (frame) => {
-      const view = this.#last?.take(frame) ?? null;
-      if (view === null) throw new Error('The dashboard missed a patch.');
-      if ('role' in view) this.#enterRooms();
-      else this.#showRoom(view);
+    line.on('patch', (frame) => this.#patch(frame));
+    line.on('bundle', (frames) => {
+      for (const [name, frame] of frames) {
+        if (name === 'patch') this.#patch(frame);
+        else this.#seeLog(frame);
+      }
     });
   }
 
@@ -44,7 +61,8 @@ export class SimulatedDashboard {
   /** Call it on every connection. After a drop, it never resolves. */
   enter(): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#line.emit('enterClass', { ...this.#credential, patches: true }, (answer) => {
+      const form = this.#options.isLean ? { lean: true } : { patches: true };
+      this.#line.emit('enterClass', { ...this.#credential, ...form }, (answer) => {
         if (!answer.ok) return reject(new Error(`The dashboard was refused: ${answer.code}`));
         this.#last = new LastViews(answer.class as DashboardView);
         for (const code of this.view.rooms) this.#enterRoom(code, this.#sessions.get(code) ?? null);
@@ -55,7 +73,7 @@ export class SimulatedDashboard {
 
   /** The term cannot go on after the instructor has been refused. */
   async ask<Name extends RequestName>(name: Name, request: Requests[Name]) {
-    const answer = await this.#line.ask(name, request);
+    const answer = unpacked(await this.#line.ask(name, request));
     if (!answer.ok) throw new Error(`${name} ${JSON.stringify(request).slice(0, 200)} was refused: ${answer.code}`);
     return answer as Extract<Answer<Name>, { ok: true }>;
   }
@@ -91,18 +109,33 @@ export class SimulatedDashboard {
     return true;
   }
 
+  get #needsLogs(): boolean {
+    const { isProjector, isLean } = this.#options;
+    return !isProjector || !isLean || this.view.rooms.length <= MOST_PROJECTED_GAMES;
+  }
+
+  #patch(frame: PatchFrame): void {
+    const view = this.#last?.take(frame) ?? null;
+    if (view === null) throw new Error('The dashboard missed a patch.');
+    if ('role' in view) this.#enterRooms();
+    else this.#showRoom(view);
+  }
+
   #enterRooms(): void {
     for (const code of this.view.rooms) if (!this.#sessions.has(code)) this.#enterRoom(code, null);
   }
 
   #showRoom({ code, game }: RoomView): void {
-    if (game !== null && game.session !== this.#sessions.get(code)) this.#enterRoom(code, game.session);
+    if (this.#needsLogs && game !== null && game.session !== this.#sessions.get(code))
+      this.#enterRoom(code, game.session);
   }
 
   #enterRoom(code: string, session: string | null): void {
     this.#sessions.set(code, session);
     const have = this.#have.get(session) ?? 0;
-    this.#line.emit('enter', { code, token: this.#credential.token, session, have, beside: true }, (answer) => {
+    const request = { code, token: this.#credential.token, session, have, beside: true };
+    this.#line.emit('enter', this.#needsLogs ? request : { ...request, log: false }, (response) => {
+      const answer = unpacked(response);
       if (answer.ok) this.#showRoom(answer.room);
       if (answer.ok && answer.log !== null) this.#seeLog(answer.log);
     });

@@ -1,8 +1,7 @@
 /** Sends the requests with which the dashboard's Meetings, Students and Marks tabs open, to a server in a process of its own. */
-import { Agent } from 'node:http';
-import type { Socket as TcpSocket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { io } from 'socket.io-client';
+import { unpacked } from '#client/class/base/packed-response.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer } from '#shared/wire/wire.ts';
 import { probe } from './probe.ts';
@@ -38,27 +37,18 @@ async function openStudents(ask: Ask): Promise<void> {
   await Promise.all([ask('records', {}), ask('studentWork', { record })]);
 }
 
-/** A dashboard's connection, which counts the bytes of its answers. */
+/** A dashboard's connection, which counts the bytes of its answers, as sent and unpacked. */
 function connect(origin: string) {
-  const agent = new Agent();
-  const traffic = { json: 0, tcp: undefined as TcpSocket | undefined };
-  const open = agent.createConnection.bind(agent);
-  agent.createConnection = (...args) => (traffic.tcp = open(...args) as TcpSocket);
-  const socket = io(origin, {
-    auth: { version: WIRE_VERSION },
-    query: { compress: 1 },
-    transports: ['websocket'],
-    forceNew: true,
-    // Its type is the browser's, where there is no agent.
-    agent: agent as unknown as boolean,
-  });
-  socket.io.engine.on('data', (text: string) => (traffic.json += Buffer.byteLength(text)));
+  const traffic = { json: 0, sent: 0 };
+  const socket = io(origin, { auth: { version: WIRE_VERSION }, transports: ['websocket'], forceNew: true });
+  socket.io.engine.on('data', (text: string) => (traffic.sent += Buffer.byteLength(text)));
   const ask: Ask = async (name, request) => {
-    const answer = (await socket.emitWithAck(String(name), request)) as Answer<typeof name>;
+    const answer = unpacked((await socket.emitWithAck(String(name), request)) as Answer<typeof name>);
     if (!answer.ok) throw new Error(`${name} was refused: ${answer.code}`);
-    return answer;
+    traffic.json += Buffer.byteLength(JSON.stringify(answer));
+    return answer as Extract<Answer<typeof name>, { ok: true }>;
   };
-  return { ask, socket, bytes: () => ({ json: traffic.json, sent: traffic.tcp?.bytesRead ?? 0 }) };
+  return { ask, socket, bytes: () => ({ ...traffic }) };
 }
 
 async function openTab(folder: string, credential: Credential, tab: (ask: Ask) => Promise<unknown>) {
@@ -66,7 +56,7 @@ async function openTab(folder: string, credential: Credential, tab: (ask: Ask) =
   const server = await ServerProcess.start({ name: 'The server', command: ['server/main.ts'], env });
   const origin = `http://127.0.0.1:${server.port}`;
   const { ask, socket, bytes } = connect(origin);
-  await ask('enterClass', { ...credential, patches: true });
+  await ask('enterClass', { ...credential, lean: true });
   await setTimeout(SETTLE_MS);
   const stopProbing = await probe(origin, WIRE_VERSION, credential);
   const before = { ...bytes(), cpu: server.cpu(), at: performance.now() };

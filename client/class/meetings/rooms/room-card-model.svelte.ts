@@ -83,6 +83,7 @@ export class RoomCardModel {
     this.#protocols = protocols;
     this.code = code;
     this.model = model;
+    untrack(() => model.followLog());
   }
 
   get protocol(): DashboardProtocol {

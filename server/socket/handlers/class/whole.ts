@@ -37,7 +37,7 @@ export const WHOLE_HANDLERS = {
     });
   },
 
-  enterClass: async (caller, { code, token, patches = false, attended, sitIn }) => {
+  enterClass: async (caller, { code, token, lean = false, patches = lean, attended, sitIn }) => {
     const classroom = await caller.deps.classes.find(code);
     if (classroom === null) return refused('bad-token');
     const hash = hashToken(token);
@@ -58,6 +58,7 @@ export const WHOLE_HANDLERS = {
         classroom.term.welcome(who, sitIn);
       const view = classroom.viewFor(subscriber);
       caller.lastViews = patches && view?.role === 'instructor' ? new LastViews(view) : null;
+      caller.outlet.isLean = lean && caller.lastViews !== null;
       const { cursor } = classroom.presence.presenter;
       respond(view === null ? refused('bad-token') : { ok: true, class: view, ...(cursor && { led: cursor }) });
       if (who !== INSTRUCTOR) return classroom.noteEntry(who);
