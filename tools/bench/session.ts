@@ -82,7 +82,7 @@ async function open(taught: Taught): Promise<Opening> {
   const stopProbing = await probe(origin, version, { code, token });
   const before = { bytes: traffic.bytes, cpu: server.cpu(), at: performance.now() };
   await link.dispatchEvent('click');
-  await page.waitForFunction(`document.querySelector('.bar') && document.querySelector('.stage .space-time')`);
+  await page.waitForFunction(`document.querySelector('.bar') && document.querySelector('.stage .rounds')`);
   const openMs = performance.now() - before.at;
   const cpuMs = server.cpu() - before.cpu;
   const waitMs = await stopProbing();
