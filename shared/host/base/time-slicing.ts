@@ -4,7 +4,7 @@ import type { Clock } from './clock.ts';
 type Turns = Pick<Clock, 'soon'>;
 
 /** The size of one step, in characters. Each event costs `EVENT` extra characters, however short it is. */
-const STEP = 64 * 1024;
+const STEP = 16 * 1024;
 const EVENT = 400;
 
 /** One turn of the event loop: how much all readers have read in it, and which readers wait. */
