@@ -29,7 +29,11 @@ export class Situation {
   readonly slowness: number;
   /** The earliest future moment that `hasCome` was asked about, which is when the plan must be computed again. */
   alarm = Infinity;
-  readonly #now: number;
+  /** The plan for this situation, once somebody has worked it out. */
+  plan: RedArmyIntent | undefined;
+  #now: number;
+  /** By army. The plans ask for these many times. */
+  readonly #stances = new Map<number, string | null | undefined>();
 
   constructor(state: CunningState, survey: LetterSurvey, now: number) {
     this.state = state;
@@ -44,12 +48,24 @@ export class Situation {
     return moment <= this.#now;
   }
 
+  /** The same game at a later time. Until the alarm, the clock's answers stay the same, and so does the plan. */
+  at(now: number): Situation {
+    if (now >= this.alarm) return new Situation(this.state, this.survey, now);
+    this.#now = now;
+    return this;
+  }
+
   isPerson(seat: Seat): boolean {
     return this.state.memory.people.has(seat);
   }
 
   /** The time at which the army is set to attack, null if it holds, or undefined while it has no opinion. */
   stanceOf(army: number): string | null | undefined {
+    if (!this.#stances.has(army)) this.#stances.set(army, this.#findStance(army));
+    return this.#stances.get(army);
+  }
+
+  #findStance(army: number): string | null | undefined {
     const { referee } = this.state;
     const order = referee.orders.get(army);
     if (order !== undefined) return order.value;

@@ -122,13 +122,12 @@ function nextMove(state: CunningState): TimedEvents | null {
     return diverting(state.at, all, state.at + state.header.valley.walk[1]);
   }
   const arrival = nextArrival(state) ?? Infinity;
-  const survey = new LetterSurvey(state);
-  for (let now = state.at; now < Infinity;) {
-    const field = new Situation(state, survey, now);
+  let field = new Situation(state, new LetterSurvey(state), state.at);
+  for (let now = state.at; now < Infinity; now = Math.min(field.alarm, arrival)) {
+    field = field.at(now);
     const step = now >= arrival ? intercept : arrival === Infinity && isLull(field) ? endLull : release;
     const move = (now === state.at ? dueStrike(field, heldIn(state), now) : null) ?? step(field, now);
     if (move !== null || now >= arrival) return move;
-    now = Math.min(field.alarm, arrival);
   }
   return null;
 }
@@ -162,7 +161,6 @@ function endLull(field: Situation, now: number): TimedEvents | null {
 }
 
 function holder(field: Situation): (messenger: Messenger) => boolean {
-  let plan: RedArmyIntent | undefined;
   const { survey, state } = field;
   return (messenger) => {
     const letter = letterOf(state.referee.messages, messenger.letter);
@@ -174,8 +172,8 @@ function holder(field: Situation): (messenger: Messenger) => boolean {
     if (isSpare(field, letter)) return !field.isStarved(letter.to);
     // A general needn't answer a resent request while the first answer is on its way.
     if (survey.isRepeat(letter)) return true;
-    plan ??= planFor(field);
-    return plan.holdsBack(letter) && !field.isUnplanned(letter);
+    field.plan ??= planFor(field);
+    return field.plan.holdsBack(letter) && !field.isUnplanned(letter);
   };
 }
 

@@ -48,7 +48,8 @@ export class LetterSurvey {
     this.#state = state;
     const { letters } = state.memory;
     const { undelivered } = state.referee.messages;
-    const carried = new Set([...state.messengers.values()].map(({ letter }) => letter));
+    const carried = new Set<string>();
+    state.messengers.forEach(({ letter }) => carried.add(letter));
     const isLost = ({ id }: Letter): boolean => undelivered.has(id) && !carried.has(id);
     const replies = new Map<string, Reply>();
     for (const letter of letters.values()) if ('re' in letter) replies.set(letter.re, letter);
@@ -147,10 +148,12 @@ export class LetterSurvey {
   provable(army: number, letters: readonly Letter[] = this.underWay): readonly string[] {
     const { referee } = this.#state;
     const officer = proposerOf(army);
+    const votes = letters.filter((letter) => letter.to === officer && voteIn(letter) !== null);
+    if (votes.length === 0) return [];
     const { evidence, known } = officerIn(referee, officer).knowledge;
     const tally: AcceptorTally = new Map([...evidence].map(([n, values]) => [n, new Map(values)]));
-    return letters.flatMap((letter) => {
-      const vote = letter.to === officer ? voteIn(letter) : null;
+    return votes.flatMap((letter) => {
+      const vote = voteIn(letter);
       const isProof = vote !== null && addToTally(tally, vote, armyOf(letter.from), referee.quorum);
       return isProof && !known.has(vote.value) ? [vote.value] : [];
     });
