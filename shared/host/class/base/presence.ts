@@ -37,6 +37,9 @@ const COUNT_MS = 50;
 /** Reports are frequent, and each one rebuilds the dashboard's list of students, so they wait this long for each open page. */
 const REPORT_MS = 2;
 
+/** Building every student's view after each room's game would take time that grows with the square of the class. */
+const DEFERRAL = { ms: 2000, forEachTabs: 100 };
+
 /** A subscriber's last view, so that an unchanged view is not sent again. */
 interface Sent {
   view: ClassView | null;
@@ -56,8 +59,11 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   /** The views of the update under way, which a teacher's dashboard and projector share. */
   readonly #dashboards = new Map<string, ClassView | null>();
   readonly #since: number;
-  /** False while the only changes since the last update are reports, which no student sees. */
-  #concernsStudents = true;
+  /** False while the only changes since the last update are reports, which no student sees, or concern only `#concerned`. */
+  #concernsEveryone = true;
+  readonly #concerned = new Set<ClassViewerId>();
+  /** Set while the others wait for their update. */
+  #stopDeferring: (() => void) | null = null;
   /** Set while reports wait to be shown. */
   #stopGathering: (() => void) | null = null;
   /** From when a view may again be sent for its count alone. */
@@ -65,7 +71,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   /** Set while such views are held back. */
   #stopHolding: (() => void) | null = null;
   /** What the update under way does for students. */
-  #update: 'nothing' | 'all but counts' | 'everything' = 'everything';
+  #update: 'those concerned' | 'all but counts' | 'everything' = 'everything';
 
   /** `viewFor` returns null for a viewer who is no longer in the class. `warned` hears of each new objection on a student's screen. */
   constructor(clock: Clock, viewFor: (viewer: ClassViewer) => ClassView | null, warned?: (student: Student) => void) {
@@ -132,7 +138,19 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   }
 
   override changed(): void {
-    this.#concernsStudents = true;
+    this.#concernsEveryone = true;
+    super.changed();
+  }
+
+  /** A change that matters to these students and the dashboard. In a large class, anybody else's view follows a few seconds later. */
+  changedFor(students: readonly Student[]): void {
+    const wait = DEFERRAL.ms * Math.floor(this.tabs / DEFERRAL.forEachTabs);
+    if (wait === 0) return this.changed();
+    for (const student of students) this.#concerned.add(student);
+    this.#stopDeferring ??= this.clock.after(wait, () => {
+      this.#stopDeferring = null;
+      this.changed();
+    });
     super.changed();
   }
 
@@ -144,6 +162,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     super.close();
     this.#stopGathering?.();
     this.#stopHolding?.();
+    this.#stopDeferring?.();
     for (const who of this.#goneTimers.keys()) this.#stopGoneTimer(who);
   }
 
@@ -163,17 +182,19 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
 
   protected override showEach(): void {
     const sendsCounts = this.clock.now() >= this.#countsDueAt;
-    this.#update = !this.#concernsStudents ? 'nothing' : sendsCounts ? 'everything' : 'all but counts';
-    this.#concernsStudents = false;
+    this.#update = !this.#concernsEveryone ? 'those concerned' : sendsCounts ? 'everything' : 'all but counts';
+    this.#concernsEveryone = false;
     this.#stopGathering?.();
     this.#stopGathering = null;
     this.#dashboards.clear();
     super.showEach();
+    this.#concerned.clear();
   }
 
   protected override show(subscriber: ClassSubscriber, sent: Sent): boolean {
-    if (this.#update === 'nothing' && subscriber.who !== INSTRUCTOR) return true;
-    const view = subscriber.who === INSTRUCTOR ? this.#dashboardFor(subscriber, sent) : this.#viewFor(subscriber);
+    const { who } = subscriber;
+    if (this.#update === 'those concerned' && who !== INSTRUCTOR && !this.#concerned.has(who)) return true;
+    const view = who === INSTRUCTOR ? this.#dashboardFor(subscriber, sent) : this.#viewFor(subscriber);
     if (view === null) return false;
     if (differsOnlyInCount(view, sent.view)) {
       if (this.#update !== 'everything') {

@@ -47,6 +47,7 @@ import { Enrolment } from '../people/enrolment.ts';
 import { GameMarker } from '../marks/game-marker.ts';
 import { activityByGame } from '../marks/student-activity.ts';
 import { TermTracker } from '../marks/term-keeper.ts';
+import { playersConcerned } from './players-concerned.ts';
 import { dashboardView, studentView } from './views.ts';
 import { WholeLog, payerOf } from './log.ts';
 import type { ClassArchive } from './archive.ts';
@@ -442,7 +443,9 @@ export class Classroom implements RegistryItem {
       })
       // Views are sent after the rooms are reconciled, so a student can enter the room shown.
       .finally(() => {
-        this.presence.changed();
+        const players = playersConcerned(before, state);
+        if (players === null) this.presence.changed();
+        else this.presence.changedFor(players);
       });
   }
 

@@ -68,6 +68,30 @@ describe('the count of students who wait', () => {
   });
 });
 
+describe('a change in one room', () => {
+  test('reaches its players and the dashboard at once, and the rest of a class of 400 within ten seconds', () => {
+    const { clock, state, presence, built, join, latest } = openClass();
+    join(400, 0);
+    clock.advance(60_000);
+    built.length = 0;
+    state.note = 'Marked.';
+    presence.changedFor(['s7']);
+    clock.advance(100);
+    expect([built, latest('s7').note]).toEqual([[INSTRUCTOR, 's7'], 'Marked.']);
+    clock.advance(10_000);
+    expect(latest('s8').note).toBe('Marked.');
+  });
+
+  test('reaches everybody in a small class at once', () => {
+    const { clock, state, presence, join, latest } = openClass();
+    join(40, 1000);
+    state.note = 'Marked.';
+    presence.changedFor(['s7']);
+    clock.advance(100);
+    expect(latest('s8').note).toBe('Marked.');
+  });
+});
+
 describe('a student’s report', () => {
   test('reaches the dashboard within a second, and rebuilds no student’s view', () => {
     const { clock, presence, built, join, latest } = openClass();
