@@ -20,7 +20,7 @@ import {
 import type { ExportLayout } from '../programs/grading/layouts.ts';
 import { GradesWriter } from '../programs/grading/output.ts';
 import { Sandbox, SandboxError } from '../programs/grading/sandbox.ts';
-import { withoutUnprovenScores } from '../programs/grading/setups.ts';
+import { withoutUnprovenScores } from '../programs/grading/unproven-scores.ts';
 import { CommandError, positiveNumber, UsageError, type CliCommand } from './command.ts';
 import { TIMEOUT_HELP, TIMEOUT_OPTIONS, timeoutsFrom } from './patience.ts';
 
