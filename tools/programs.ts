@@ -71,7 +71,7 @@ export function missingFor(files: readonly string[]): readonly Program[] {
     program === 'Chromium'
       ? files.some((file) => file.endsWith('.spec.ts'))
       : text.includes(`isInstalled('${program}')`);
-  return (Object.keys(PROGRAMS) as Program[]).filter((program) => isNeeded(program) && !isInstalled(program));
+  return (Object.keys(PROGRAMS) as Program[]).filter((program) => isNeeded(program) && !PROGRAMS[program].isThere());
 }
 
 export function howToInstall(program: Program): string {
