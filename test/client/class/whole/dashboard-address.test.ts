@@ -38,7 +38,7 @@ const EMPTY = dashboardView({
 
 async function enter(): Promise<void> {
   const { request, answer } = line.take('enterClass');
-  expect(request).toEqual({ ...PLACE, patches: true });
+  expect(request).toEqual({ ...PLACE, lean: true });
   answer({ ok: true, class: EMPTY });
   await line.flush();
   await tick();

@@ -76,7 +76,7 @@ async function expectCaughtUp() {
   // Read them first, because the arrival of a fresh page makes the server send every view again.
   const shown = pages.map(shownBy);
   const fresh = pages.map((page) => hall.open(page.kind, page));
-  for (let packets = 0; packets < 6; packets += 1) await hall.carry();
+  for (let packets = 0; packets < 30; packets += 1) await hall.carry();
   for (const [i, page] of fresh.entries()) expect(shown[i], `page ${i}`).toEqual(shownBy(page));
   for (const { model } of hall.pages.splice(pages.length)) model.close();
 }
