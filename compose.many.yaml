@@ -11,8 +11,8 @@ x-server: &server
   restart: unless-stopped
 services:
   postgres:
-    # A volume opens only with the major version that created it.
-    image: postgres:${POSTGRES_VERSION:-19}
+    # A volume opens only with the major version that created it, so the default stays. A new one can set 19 in .env.
+    image: postgres:${POSTGRES_VERSION:-17}
     environment:
       # No password is set, because the database is only reachable on the Compose network.
       POSTGRES_HOST_AUTH_METHOD: trust

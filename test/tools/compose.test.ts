@@ -130,8 +130,8 @@ describe.runIf(isInstalled('Compose'))('in a fresh shell', () => {
   });
 
   test.each([
-    ['', 'postgres:19'],
-    ['POSTGRES_VERSION=17', 'postgres:17'],
+    ['', 'postgres:17'],
+    ['POSTGRES_VERSION=19', 'postgres:19'],
   ])('with "%s" in .env, the database is %s, and has its files at the top of its volume', (line, image) => {
     const { postgres } = servicesOf(compose(`COMPOSE_FILE=compose.many.yaml\n${line}\n`));
     expect(postgres.image).toBe(image);
