@@ -9,9 +9,9 @@ async function play(rooms: number) {
   const clock = fakeClock();
   const seen = { commits: 0, longestWait: 0 };
   const store = {
-    commit: async () => {
+    commit: () => {
       seen.commits += 1;
-      return [];
+      return Promise.resolve([]);
     },
   };
   const commit = new GroupCommit({ store, clock, metrics: NO_METRICS, pacesCommits: true, onError: () => undefined });

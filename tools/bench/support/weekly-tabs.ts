@@ -46,7 +46,7 @@ function connect(origin: string) {
     const answer = unpacked((await socket.emitWithAck(String(name), request)) as Answer<typeof name>);
     if (!answer.ok) throw new Error(`${name} was refused: ${answer.code}`);
     traffic.json += Buffer.byteLength(JSON.stringify(answer));
-    return answer as Extract<Answer<typeof name>, { ok: true }>;
+    return answer;
   };
   return { ask, socket, bytes: () => ({ ...traffic }) };
 }
