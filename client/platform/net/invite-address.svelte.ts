@@ -41,7 +41,6 @@ export function asTyped(address: string): string {
 }
 
 /** Whether only the server's own machine can open this address. */
-// eslint-disable-next-line svelte/prefer-svelte-reactivity -- The URL is only read.
 export const isLoopback = (address: string): boolean => LOOPBACK.test(new URL(address).hostname);
 
 /** Whether this browser runs on the server's own machine, which is then most likely a laptop. */

@@ -39,7 +39,6 @@ export function syncAddress(
   async function read(): Promise<void> {
     if (!isHere()) return;
     const { search, hash } = location;
-    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- It is only read.
     const query = new URLSearchParams(search);
     if (lazyPacking.value === undefined && (packedLinesIn(hash) !== '' || hasOwnLines(played))) {
       status.isReading = true;
