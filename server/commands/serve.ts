@@ -35,15 +35,14 @@ Other commands, each with its own --help:
   three-armies restore FILE     Restore a backup
   three-armies recover CODE     Print a new instructor link for a class
   three-armies password         Print the password for starting a class
+  three-armies lms ...          Register a learning management system, such as Moodle
   three-armies site [FOLDER]    Write the static site, which needs no server
 
 Other settings are environment variables. See ${path.join(packageRoot(), 'docs', 'reference', 'configuration.md')}`,
   options,
   async run({ version, data, ...settings }, [operand], { defaultData, cwd }) {
     if (operand !== undefined) {
-      throw new UsageError(
-        `Unexpected argument "${operand}". The command comes first: serve, judge, backup, restore, recover, password or site, or starter, check, grade or play.`,
-      );
+      throw new UsageError(`Unexpected argument "${operand}". The command comes first, and --help lists the commands.`);
     }
     if (version) {
       const manifest = readFileSync(path.join(packageRoot(), 'package.json'), 'utf8');

@@ -307,7 +307,11 @@ test('the site command refuses a folder with other files, and updates its own wi
 
 test.each([
   [['--version'], 0, /^\d+\.\d+\.\d+\n$/],
-  [['--help'], 0, /--port NUMBER .*3000[^]*--data FOLDER .*three-armies\)[^]*judge[^]*backup[^]*restore[^]*site/],
+  [
+    ['--help'],
+    0,
+    /--port NUMBER .*3000[^]*--data FOLDER .*three-armies\)[^]*judge[^]*backup[^]*restore[^]*lms[^]*site/,
+  ],
   [['judge', '--help'], 0, /^usage: three-armies judge [^]*--timeline/],
   [['backup', '--help'], 0, /^usage: three-armies backup FILE [^]*--data FOLDER/],
   [['restore', '-h'], 0, /^usage: three-armies restore FILE [^]*--data FOLDER/],
@@ -318,11 +322,7 @@ test.each([
   [['--data'], 2, /^--data needs a value\.\n/],
   [['--data', '--port', '80'], 2, /^--data needs a value\.\n/],
   [['--prot', '80'], 2, /^Unknown option "--prot"\.\n/],
-  [
-    ['bakcup'],
-    2,
-    /^Unexpected argument "bakcup"\. The command comes first: serve, judge, backup, restore, recover, password or site/,
-  ],
+  [['bakcup'], 2, /^Unexpected argument "bakcup"\. The command comes first, and --help lists the commands/],
   [['--data', 'a', 'backup', 'b'], 2, /^Unexpected argument "backup"\. The command comes first/],
   [['serve', '--version'], 0, /^\d+\.\d+\.\d+\n$/],
   [['help'], 0, /^usage: three-armies \[--port/],
