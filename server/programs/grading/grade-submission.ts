@@ -149,10 +149,9 @@ async function gradeRole(
   const { summary, text } = read(ended, copy.root);
   const late = timeLimitWords(limit);
   if (summary === null || !hasVerdict(summary)) {
-    const reason = overdue.aborted ? late : `The check ended without a result. ${errorMessageIn(ended.stderr)}`.trim();
-    const feedback = `${reason}\n${text}\n`;
-    if (overdue.aborted) return { role, status: 'timeout', scores: noScores(role), reason, feedback };
-    return { ...ungraded(role, cut(reason, LONGEST_REASON)), feedback };
+    const cause = overdue.aborted ? late : errorMessageIn(ended.stderr);
+    const reason = `The check ended without a result. ${cause}`.trim();
+    return { ...ungraded(role, cut(reason, LONGEST_REASON)), feedback: `${reason}\n${text}\n` };
   }
 
   const { passed, rules, scores, error } = summary;

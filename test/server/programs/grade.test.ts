@@ -10,6 +10,7 @@ import { folderWith, zipOf } from '../../support/programs/uploads.ts';
 import { isAlive, PATIENT, pidsIn, start } from '../../support/programs/cli.ts';
 import { PAXOS_AREAS, roleNamed } from '../../support/programs/roles.ts';
 import { SANDBOX_IF_POSSIBLE } from '../../support/programs/sandbox.ts';
+import { isLong } from '../../support/seeds.ts';
 
 const ROOT = path.join(import.meta.dirname, '../../..');
 
@@ -76,6 +77,16 @@ test('a hanging program is stopped at the time limit, and the other role still g
     { total: '0', max: '10', acceptor_status: 'timeout', proposer_status: 'timeout' },
   ]);
   expect(pidsIn(cwd).filter(isAlive)).toEqual([]);
+});
+
+const FREEZES_CHECK = `check=$PPID
+until ps -o args= -p $check | grep -q ' check '; do check=$(ps -o ppid= -p $check) || exit; done
+kill -STOP $check`;
+
+test.runIf(isLong)('a check that stands still past its time limit gives no mark', async () => {
+  const cwd = folderWith({ 'in/ann/freeze.sh': FREEZES_CHECK });
+  await gradeUnconfined(cwd, 'in', '--time-limit=1', '--acceptor', 'sh freeze.sh').ended;
+  expect(rowsIn(cwd)).toMatchObject([{ total: '', acceptor_status: 'ungraded' }]);
 });
 
 test('Ctrl+C keeps the finished rows, and leaves no process', async () => {
