@@ -1,4 +1,5 @@
 /** The child process of `CappedServer`. It answers each message with a `Report`. */
+import { setTimeout as wait } from 'node:timers/promises';
 import { pino } from 'pino';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { LIMITS } from '#server/limits/limits.ts';
@@ -33,6 +34,8 @@ async function start(order: Order): Promise<void> {
 
 async function carryOut(order: Order): Promise<void> {
   if (order.starts) await start(order);
+  // A dawn of no length ends its game by a timer. That is part of the request, and must not come between two later ones.
+  await wait(2);
   const { user, system } = process.threadCpuUsage();
   const report: Report = {
     origin: server?.origin ?? '',
