@@ -7,6 +7,7 @@ import { DesignChecks } from '#server/judge/design-checks.ts';
 import { judgeDesignsInThread } from '#server/judge/judge-in-thread.ts';
 import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
+import { unpacked } from '#client/class/base/packed-response.ts';
 import { uploadPicture } from '#server/http/pictures.ts';
 import { pastInstaller, readBuiltPast, withSharedPasts, type PackedPast } from '#server/demo/shared-pasts.ts';
 import { startLms } from '#server/lms/lms.ts';
@@ -76,7 +77,7 @@ export class Line {
 
   emit<Name extends RequestName>(name: Name, request: Requests[Name], take: ResponseCallback<Name>): void {
     const acknowledge = (reply: unknown): void => {
-      const answer = this.#carry(name, false, [reply])[0] as Answer<Name>;
+      const answer = unpacked(this.#carry(name, false, [reply])[0] as Answer<Name>);
       if (!answer.ok) count(this.#refusals, `${name} ${answer.code}`);
       take(answer);
     };
