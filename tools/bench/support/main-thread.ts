@@ -62,13 +62,15 @@ export function tapCosts(events: readonly TraceEvent[]): readonly number[] {
   return costs;
 }
 
-/** How often a script made the browser lay out the page at once, rather than in the next frame. */
+/** How often a script made the browser lay out the page at once. In a frame's callback, that is the frame's own layout. */
 export function forcedLayouts(events: readonly TraceEvent[]): number {
   let scriptEnds = 0;
+  let callbackEnds = 0;
   let forced = 0;
   for (const { name, ts, dur = 0 } of events) {
     if (SCRIPTS.has(name)) scriptEnds = Math.max(scriptEnds, ts + dur);
-    else if (name === 'Layout' && ts < scriptEnds) forced += 1;
+    else if (name === 'FireAnimationFrame') callbackEnds = ts + dur;
+    else if (name === 'Layout' && ts < scriptEnds && ts >= callbackEnds) forced += 1;
   }
   return forced;
 }
