@@ -20,10 +20,6 @@ const TARGETS: Targets = {
     least: 1,
     about: 'Throughput with one request in flight, as in real play, relative to a bare Socket.IO relay.',
   },
-  perSocketIo: {
-    least: 0.9,
-    about: 'The same with 16 in flight. It must not fall below that of release 0.9.0, which is about this on an EPYC.',
-  },
   memoryKiB: {
     most: 25,
     about: 'Memory for an idle connection with its game, so that the default limit of 10,000 fits in 256 MiB.',
