@@ -77,8 +77,9 @@ export class Line {
 
   emit<Name extends RequestName>(name: Name, request: Requests[Name], take: ResponseCallback<Name>): void {
     const acknowledge = (reply: unknown): void => {
-      const answer = unpacked(this.#carry(name, false, [reply])[0] as Answer<Name>);
-      if (!answer.ok) count(this.#refusals, `${name} ${answer.code}`);
+      const answer = this.#carry(name, false, [reply])[0] as Answer<Name>;
+      const plain = unpacked(answer);
+      if (!plain.ok) count(this.#refusals, `${name} ${plain.code}`);
       take(answer);
     };
     const text = JSON.stringify(request);
