@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { BUILT_SERVER } from '../../tools/build.ts';
+import { freePort } from '../../tools/free-port.ts';
+import { startCampus, verified } from '../support/campus.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { readyAt } from '../support/server-process.ts';
@@ -20,9 +22,15 @@ const BOB = '12';
 const CY = '13';
 
 const test = watched.extend({
-  site: async ({ page, tolerate }, use) => {
+  /** Whether the server has campus sign-in, and lets only staff start a class. */
+  isForStaff: [false, { option: true }],
+  site: async ({ page, tolerate, isForStaff }, use) => {
+    const PORT = String(await freePort());
+    const staff = { tove: verified('Tove Lindqvist', 'tove@staff.example.edu') };
+    const campus = isForStaff ? await startCampus(`http://127.0.0.1:${PORT}/paxos/sign-in`, staff) : null;
+    const signIn = campus && { ...campus.env, OIDC_INSTRUCTORS: '@staff.example.edu' };
     const folder = mkdtempSync(path.join(tmpdir(), 'three-armies-lms-'));
-    const env = { ...process.env, ...PATIENT_SERVER, BASE: '/paxos', PORT: '0', HOST: '127.0.0.1', DATA: folder };
+    const env = { ...process.env, ...PATIENT_SERVER, ...signIn, BASE: '/paxos', PORT, HOST: '127.0.0.1', DATA: folder };
     const server = spawn(process.execPath, [BUILT_SERVER], { env });
     const lms = await new StandInLms().start();
     const { origin } = new URL(await readyAt(server));
@@ -40,6 +48,7 @@ const test = watched.extend({
     await use({ lms, origin });
     server.kill('SIGKILL');
     lms.close();
+    campus?.close();
     rmSync(folder, { recursive: true });
   },
 });
@@ -176,4 +185,18 @@ test('a launch that another browser finishes, or that is repeated, is refused', 
   await expect((await openTool(course)).getByText('This link has expired, or was already used.')).toBeVisible();
   await course.reload();
   await expect((await openTool(course)).getByRole('heading', { name: 'This course has no class yet' })).toBeVisible();
+});
+
+test.describe('on a server where only staff may start a class', () => {
+  test.use({ isForStaff: true });
+
+  test('a teacher who comes from a course can sign in, and then starts its class', async ({ browser, site }) => {
+    const tove = await openTool(await coursePage(browser, site.lms, TOVE));
+    await press(tove, 'Start a class for this course');
+    await press(tove, 'Sign in with your campus account');
+    await tove.getByLabel('Campus login').fill('tove');
+    await press(tove, 'Log in');
+    await press(tove, 'Start a class for this course');
+    await expect(tove.getByRole('checkbox', { name: /Ravi Naidu/ })).toBeVisible();
+  });
 });

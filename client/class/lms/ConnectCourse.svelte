@@ -11,6 +11,7 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { ROSTER_QUERY } from '../base/dashboard-address.ts';
   import { openClass } from '../people/access/open-class.ts';
+  import SignInToTeach from '../people/access/SignInToTeach.svelte';
   import { connectCourse } from './connect-course.ts';
 
   /** The first teacher who comes from a course starts its class, or picks one of their own. */
@@ -66,6 +67,7 @@
       />
     {/if}
     <button class="button primary main-button" aria-disabled={isBusy}>{m.lms_start()}</button>
+    <SignInToTeach {refusal} />
   </form>
   <Fault of={isWrongPassword ? null : refusal} />
   {#if codes.length > 0}
