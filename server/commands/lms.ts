@@ -89,9 +89,9 @@ const invite: Action = async (store, operands, { url }, config) => {
 
   ${terms.site}${TOOL_PATH.register}/${secret}
 
-In Moodle, they open Site administration > Plugins > External tool > Manage tools, paste it as the
-Tool URL, and press Add LTI Advantage. They then activate the tool, and in its settings set
-"Tool configuration usage" to show it in the activity chooser.`;
+In Moodle, they open Site administration > Plugins > Activity modules > External tool >
+Manage tools, paste it as the Tool URL, and press Add LTI Advantage. They then activate the tool,
+and in its settings set "Tool configuration usage" to show it in the activity chooser.`;
 };
 
 const add: Action = async (store, operands, values, config) => {
