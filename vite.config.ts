@@ -20,6 +20,8 @@ export default defineConfig({
     target: ['chrome109', 'edge109', 'firefox115', 'safari15.4'],
     // A data: address would need a hole in the content security policy.
     assetsInlineLimit: 0,
+    // In kB. The largest file is the dashboard's, which students never load.
+    chunkSizeWarningLimit: 600,
     // For tools/first-screen.ts.
     manifest: true,
     modulePreload: { polyfill: false },
