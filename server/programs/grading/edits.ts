@@ -66,6 +66,9 @@ function isSame(cell: string, computed: string): boolean {
 const differences = (row: GradeRow, computed: GradeRow): string[] =>
   Object.keys(row).filter((column) => !isSame(row[column] ?? '', computed[column] ?? ''));
 
+const namesSameStudent = (row: GradeRow, computed: GradeRow): boolean =>
+  !differences(row, computed).some((column) => STUDENT_COLUMNS.includes(column));
+
 /**
  * The computed row that this one was made from. A spreadsheet that has been open for a while saves the rows of an
  * earlier run, and their cells must not count as typed, so all earlier versions are compared.
@@ -126,6 +129,9 @@ export function withEdits(fresh: GradesTable, earlier: GradesTable, history: rea
   const unmatched: GradeRow[] = [];
   const traced = earlier.rows.map((row) => ({ row, origin: originOf(row, history, lab) }));
   const origins = traced.map(({ origin }) => origin);
+  const originalsKept = new Set(
+    traced.filter(({ row, origin }) => namesSameStudent(row, origin)).map(({ origin }) => identityOf(origin)),
+  );
   for (const { row, origin } of traced) {
     const remembered = (row['edited'] ?? '').split(' ').filter((column) => column in row);
     const edited = [...new Set([...remembered, ...differences(row, origin)])].filter(
@@ -133,7 +139,9 @@ export function withEdits(fresh: GradesTable, earlier: GradesTable, history: rea
     );
     if (edited.length === 0) continue;
 
-    const successors = successorsOf(origin, origins, fresh.rows);
+    // A row that was copied for another student must not take the place of its original.
+    const isCopy = originalsKept.has(identityOf(origin)) && !namesSameStudent(row, origin);
+    const successors = isCopy ? [] : successorsOf(origin, origins, fresh.rows);
     const matches = [...fresh.rows.entries()].filter(
       ([i, candidate]) => !taken.has(i) && successors.includes(candidate),
     );

@@ -109,6 +109,18 @@ test.each([
   expect(rowsIn(file).map(({ total }) => total)).toEqual(totals);
 });
 
+test.each([
+  ['below', 1],
+  ['above', 0],
+])('a row that was copied %s its original for another member of the group leaves the original in place', (_, at) => {
+  const file = graded();
+  edit(file, (rows) => rows.toSpliced(at, 0, { ...rows[0], name: 'Cy', id: '9' }));
+  for (const total of [3, 4]) {
+    grade(file, { '007': total, team: 1 });
+    expect(totalsIn(file)).toEqual([`'=Bo ${total}`, 'Mara 1', '李娜 1', 'Cy 0']);
+  }
+});
+
 test('totals that the instructor typed survive any number of runs, until their rows are deleted', () => {
   const file = graded();
   edit(file, (rows) => {
