@@ -32,9 +32,10 @@ function playersIn({ chairs, red }: RoomState): ReadonlyMap<SeatOrRed, Member | 
   return red === null ? players : players.set('red', red);
 }
 
-function placed(member: Member | null, place: SeatOrRed): readonly RoomEvent[] {
+function placed(member: Member | null, place: SeatOrRed, program?: true): readonly RoomEvent[] {
   if (place === 'red') return member === null ? [] : [{ type: 'commanded', member }];
-  return [member === null ? { type: 'manned', seat: place, bot: true } : { type: 'sat', member, seat: place }];
+  if (member === null) return [{ type: 'manned', seat: place, bot: true }];
+  return [{ type: 'sat', member, seat: place, ...(program && { program }) }];
 }
 
 /** Makes a place for one more person when every seat has a player. Null if the game can't grow. */
@@ -61,7 +62,9 @@ export function shrinkSeating(outline: Outline, room: RoomState): readonly RoomE
   const armies = seatingIn(outline, room, taken.length) && armiesFor(outline, taken.length);
   if (armies === null) return null;
   const seats = outline.seats(armies);
-  const moves = taken.flatMap(([from, { member }], i) => (seats[i] === from ? [] : placed(member, seats[i] ?? from)));
+  const moves = taken.flatMap(([from, { member, program }], i) =>
+    seats[i] === from ? [] : placed(member, seats[i] ?? from, program),
+  );
   return [...moves, { type: 'settled', settings: { ...room.settings, armies } }];
 }
 

@@ -68,6 +68,13 @@ describe('two-phase commit in free play', () => {
     expect([room.start(), room.places()]).toEqual([null, 'P1:m1 A1:bot A2:m2']);
   });
 
+  test('a program that moves up at the start is still seated as a program', () => {
+    const room = roomOf(3, { armies: 3 });
+    room.send('m3', { type: 'sit', seat: 'A3', program: true });
+    expect(room.start()).toBeNull();
+    expect(room.state.chairs.get('A2')).toMatchObject({ member: 'm3', program: true });
+  });
+
   test('everyone moves on by one role after each game, and the red army is one of the roles', () => {
     const room = roomOf(5);
     const games = [1, 2, 3].map(() => {
