@@ -105,7 +105,7 @@ test('an assignment is handed out, played at home, judged, exported as CSV and c
   await phone.getByRole('link', { name: '回到作业' }).tap();
   await expect(phone.getByText(/^这份作业已经截止/)).toBeVisible();
   await card.getByRole('button', { name: 'Delete' }).click();
-  await card.getByRole('button', { name: 'Yes, delete all results and names too' }).click();
+  await card.getByRole('button', { name: 'Yes, delete its results too' }).click();
   await expect(page.getByText(/Week 3/)).toHaveCount(0);
   await phone.reload();
   await expect(phone.getByRole('heading', { name: '找不到这份作业' })).toBeVisible();
