@@ -18,6 +18,9 @@ test('an instructor finds who needs help, assigns them practice, and copies who 
   await page.goto('/');
   await press('See a live dashboard');
   await expect(page.getByRole('list', { name: 'Rooms' }).getByRole('heading')).toHaveCount(4);
+  await tab('Marks');
+  await expect(page.getByRole('columnheader', { name: /Meeting 2/ })).toBeVisible();
+  await laptopPicture('gradebook', page);
   await tab('Students');
 
   await test.step('the whole class fits the screen, beside what the student most in need believes', async () => {

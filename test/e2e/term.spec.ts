@@ -96,7 +96,6 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await expect(cells('Ada')).toHaveText(['50', '100', 'Begun', '0 Absent']);
     await expect(cells('Bo')).toHaveText(['50', '0', 'Not begun', '100']);
     await look(page, 'term-gradebook', 'laptop');
-    await picture('gradebook', page);
   });
 
   await test.step('the instructor excuses Ada by keyboard, and the export agrees', async () => {
