@@ -163,7 +163,6 @@ test('a teacher connects a course, its people come in by its link, and the marks
     await expect(dialog.getByText(/If they are locked/)).toBeVisible();
     await expect(dialog.getByText('Bob Lee · 0012')).toBeVisible();
     await look(tove, 'lms-report');
-    await picture('lms-send', dialog);
     expect(lms.gradebook()[`Three Armies ${code}: Lab`]).toMatchObject({ Ada: 75, Bob: 80 });
   });
   owner.close();
