@@ -186,7 +186,7 @@ export class Program<I extends Input = Input, O extends object = object> {
     const began = performance.now();
     await this.#until(() => this.#unread.includes('\n') || this.#unread.length > LONGEST_LINE, wait);
     const end = this.#unread.indexOf('\n');
-    if (end === -1 || end > LONGEST_LINE) throw await this.#noLine(type, limit);
+    if (end === -1 || end >= LONGEST_LINE) throw await this.#noLine(type, limit);
     if (this.#hasAnswered) this.#hangs.noteAnswer(performance.now() - began);
     const line = this.#unread.slice(0, end);
     this.#unread = this.#unread.slice(end + 1);

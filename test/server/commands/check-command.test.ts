@@ -80,6 +80,7 @@ test.each([
   ['prints debug output', shell('read a; echo Starting; echo {}; cat'), PROMPT, /line 1[^]*Starting[^]*stderr/],
   ['echoes its input', shell('while read a; do echo "$a"; echo {}; done'), PROMPT, /too many lines/],
   ['never ends its line', shell('yes | tr -d "\\n"'), PROMPT, /never ends[^]*line 1/],
+  ['ends its line one byte too late', shell('read a; printf "%1048576s\\n" {}; cat'), PROMPT, /within 1 MB/],
   ['omits the newline', shell('read a; echo {}; read a; printf {}; sleep 600'), { ...PROMPT, later: 1000 }, /newline/],
   ['does not flush', shell('read a; echo {}; cat >/dev/null; echo {}'), SECOND_LINE_LATE, /line 2[^]*Flush stdout/],
   ['hangs', shell('read a; echo {}; sleep 600'), { ...SECOND_LINE_LATE, grace: 50 }, /line 2[^]*endless loop/],
