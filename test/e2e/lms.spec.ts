@@ -104,7 +104,8 @@ test('a teacher connects a course, its people come in by its link, and the marks
     await expect(ada).toHaveURL(`${origin}/paxos/class/${code}`);
     await expect(ada.getByText('Ada Byron').filter({ visible: true }).first()).toBeVisible();
     const elsewhere = await launch(TOVE);
-    await expect(elsewhere.getByRole('tab', { name: 'Settings' })).toBeVisible();
+    await elsewhere.getByRole('tab', { name: 'Settings' }).click();
+    await expect(elsewhere.getByText('You can get back in from your course.')).toBeVisible();
     for (const page of [ada, elsewhere]) await page.context().close();
   });
 

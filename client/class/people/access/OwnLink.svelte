@@ -29,7 +29,14 @@
   const home = $derived(inviteAddress(view.lan));
   const link = $derived(linkOf(credential, home));
   let isSaved = $derived(isLinkSaved(credential));
-  const isSecure = $derived(isSaved || view.recoverable || isTiedHere(credential));
+  /** Says how the owner can get in from another browser. Null if they can't. */
+  const wayBack = $derived.by((): string | null => {
+    if (view.recoverable) return m.dashboard_link_recoverable();
+    if (isSaved) return m.dashboard_link_saved();
+    if (isTiedHere(credential)) return m.account_recoverable();
+    return view.course ? m.dashboard_link_course() : null;
+  });
+  const isSecure = $derived(wayBack !== null);
   /** Whether the QR code is shown. Students who see the screen could scan the link. */
   let pictured = $state(false);
   let passphrase = $state('');
@@ -66,15 +73,7 @@
     {isSecure ? m.dashboard_access_secure() : m.dashboard_access_insecure()}
   </span>
 </p>
-<p class="readable">
-  {view.recoverable
-    ? m.dashboard_link_recoverable()
-    : isSaved
-      ? m.dashboard_link_saved()
-      : isSecure
-        ? m.account_recoverable()
-        : m.dashboard_link_lost()}
-</p>
+<p class="readable">{wayBack ?? m.dashboard_link_lost()}</p>
 <form class="field-row" novalidate onsubmit={(event) => void setPassphrase(event)}>
   <!-- A password manager stores the passphrase under the class code. -->
   <input hidden readonly autocomplete="username" value={credential.code} />
