@@ -24,7 +24,11 @@ export function joinedAfterMeeting(
   meeting: number,
   section: Section | null,
 ): boolean {
-  const own = sittingsOf(state, meeting).filter((sitting) => !isGuest(sittingOf(state, sitting), section));
+  // The next sitting has no section until it begins, and isn't yet the whole class's.
+  const isUnbegun = (sitting: number): boolean => sitting === state.sitting && state.term.began === null;
+  const own = sittingsOf(state, meeting).filter(
+    (sitting) => section === null || !(isUnbegun(sitting) || isGuest(sittingOf(state, sitting), section)),
+  );
   return joined !== undefined && own.length > 0 && own.every((sitting) => sitting <= joined.sittings);
 }
 

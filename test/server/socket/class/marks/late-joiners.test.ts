@@ -1,5 +1,6 @@
 /** What had ended before a student was first listed or seen isn't assigned to them. */
 import { expect, onTestFinished, test } from 'vitest';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
 import { averageOf } from '#shared/class/marks/gradebook.ts';
 import { deviceClass, RIGHT } from '../../../../support/device-class.ts';
 import { accepted, DAY, entry, TermClass } from '../../../../support/term-class.ts';
@@ -93,5 +94,23 @@ test('a class’s first roster counts from the start, even if it is uploaded lat
   expect(await term.table()).toEqual([
     [ANA, 100],
     [BEN, 'missing'],
+  ]);
+});
+
+test('a student who is added between two sections’ sittings isn’t absent from the one that is over', async () => {
+  const term = await TermClass.open();
+  onTestFinished(() => term.close());
+  const inSection = (name, id, section) => ({ ...entry(name, id), section });
+  await term.upload([inSection(ANA, '001', 'Monday'), inSection(BEN, '002', 'Thursday')]);
+  await term.hold(1, 'Monday');
+  const ana = await term.attend(ANA);
+  await term.step('ticket');
+  await term.ticket(ana, Array(5).fill(true));
+  term.now += SHORTEST_ACTIVITY_MS;
+  await term.teach({ type: 'hold-meeting', from: 1, meeting: 1, recess: true });
+  await term.upload([inSection('Cy', '003', 'Monday'), inSection('Di', '004', 'Thursday')], 'add');
+  expect((await term.table()).slice(2)).toEqual([
+    ['Cy', 'unassigned'],
+    ['Di', 'pending'],
   ]);
 });
