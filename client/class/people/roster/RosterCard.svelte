@@ -48,8 +48,9 @@
   /** A separate derived value, or the `only` checkbox would be reset whenever the view is replaced. */
   const isOnly = $derived(view.rosterOnly);
   let only = $derived(isOnly);
-  const hasMet = $derived(
-    view.roster.length > 0 && view.meetings.some(({ number, began }) => began !== null && number !== view.meeting),
+  /** A class's first roster counts from the start. Students who are added later aren't marked for what is over. */
+  const isLate = $derived(
+    view.roster.length === 0 && view.meetings.some(({ number, began }) => began !== null && number !== view.meeting),
   );
   let replaces = $state(false);
   let sent = $state(false);
@@ -251,7 +252,7 @@
           {#if course === undefined && leavers.length > 0 && !choices.removesLeavers}
             <p class="bold">{m.roster_leavers_stay({ count: leavers.length })}</p>
           {/if}
-          {#if hasMet && shown?.effect?.students.some(({ kind }) => kind === 'added')}
+          {#if isLate && shown?.effect?.students.some(({ kind }) => kind === 'added')}
             <p class="bold">{m.roster_late()}</p>
           {/if}
           <RosterRemarks {roster} {grouping} change={shown?.effect ?? null} />

@@ -86,3 +86,17 @@ test('a course of 401 is one stop for the Tab key, and is uploaded once its teac
   await fireEvent.click(boxes()[0]);
   expect(await upload()).toEqual(students);
 });
+
+test.each([
+  ['first', [], true],
+  ['later', [ADA], false],
+])(
+  'the preview of a %s roster warns of zeros for past meetings only if they will be given',
+  async (_, roster, warns) => {
+    const meetings = [1, 2].map((number) => ({ key: number, number, topic: null, protocol: 'paxos', began: 1 }));
+    show(roster, [], { view: dashboardView({ roster, meetings, meeting: 2 }) });
+    await paste('Name,Email\nTess Teacher,tess@x.edu');
+    await waitFor(() => expect(button().getAttribute('aria-disabled')).toBe('false'));
+    expect(screen.queryByText(/get 0 for/) !== null).toBe(warns);
+  },
+);
