@@ -75,7 +75,7 @@ export class RuleFollower {
   }
 
   #stamp(move: string): Promise<void> {
-    return this.#person.move(this.#person.desk.locator(`[data-move="${move}"]`));
+    return this.#person.move(this.#person.desk.locator(`[data-move="${move}"], [data-move="${move} and attack"]`));
   }
 
   async #answerQuestion(): Promise<void> {

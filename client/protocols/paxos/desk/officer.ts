@@ -259,7 +259,7 @@ function announcing({ prompt, given, shown, sender }: Hand, isAll: boolean): rea
   return proofs
     .filter(({ value }) => !attacks || value === time)
     .map((proof) => ({
-      key: `prove ${proof.value}`,
+      key: `prove ${proof.value}${attacks ? ' and attack' : ''}`,
       title: (attacks ? m.desk_attack : isQuiet ? m.desk_declare : m.desk_announce)(proof),
       detail: attacks ? m.desk_and_tell() : '',
       hinted: (shown?.type === 'claim' || shown?.type === 'announce') && shown.value === proof.value,
