@@ -36,15 +36,19 @@ export async function violations(page: Page): Promise<readonly axeCore.Result[]>
     await page.evaluate(parseColorsOnce);
   }
   return page.evaluate(async () => {
-    // Stamps that have just changed are dimmed for a moment, while they can't be pressed.
-    const brief = document
-      .getAnimations()
-      .filter(
-        ({ playState, effect }) => playState === 'running' && Number(effect?.getComputedTiming().endTime) <= 1000,
-      );
-    await Promise.allSettled(brief.map(({ finished }) => finished));
-    const run = async () => (await axe.run({ resultTypes: ['violations'] })).violations;
-    const found = await run();
+    const run = async () => {
+      // Stamps that have just changed are dimmed for a moment, while they can't be pressed.
+      const brief = document
+        .getAnimations()
+        .filter(
+          ({ playState, effect }) => playState === 'running' && Number(effect?.getComputedTiming().endTime) <= 1000,
+        );
+      await Promise.allSettled(brief.map(({ finished }) => finished));
+      return (await axe.run({ resultTypes: ['violations'] })).violations;
+    };
+    const first = await run();
+    // In a live game, a letter can begin to fade in during the check.
+    const found = first.some(({ id }) => id === 'color-contrast') ? await run() : first;
     const others = found.filter(({ id }) => id !== 'target-size');
     if (others.length === found.length) return found;
     // A control that has scrolled half under a sticky bar isn't too small, so measure again with the bars in the flow.
