@@ -105,9 +105,10 @@ async function mash(page: Page, role: LessonRole, isLucky: boolean): Promise<rea
     const control = (await page.waitForFunction(mostProminent, desk)).asElement();
     if (control === null || (await verdictOn(page).isVisible())) break;
     const name = (await control.innerText()).replaceAll(/\s+/g, ' ').trim();
-    // The log of arrivals and a cell's count grow even if a press only gets the same replies again.
     const parts = page.locator(role === 'red' ? 'main' : '.seat :is(.field, .desk), [role=dialog], .closing');
-    const screen = name + (await parts.allInnerTexts()).join().replaceAll(/×\d+/g, '');
+    // The row of replies and a cell's count grow even if a press only gets the same replies again.
+    const lines = (await parts.allInnerTexts()).flatMap((text) => text.replaceAll(/×\d+/g, '').split('\n'));
+    const screen = [name, ...new Set(lines)].join();
     if (screens.filter((one) => one === screen).length >= REPEATS) break;
     screens.push(screen);
     pressed.push(name);
