@@ -64,6 +64,12 @@ test('the dashboard’s table of students keeps each battle’s mistakes, and th
   await expect(grid.getByRole('button', { name: /^Ada, .*: Understood/ }).first()).toBeVisible();
   await expect(grid.getByRole('button', { name: /^Ada, .*: Needs work/ })).toHaveCount(0);
   await expect(grid.getByRole('button', { name: /^Ada, What you can know/ })).toBeVisible();
+  // The projector names a concept only once two students need work on it, and that may take further battles.
+  const mostInNeed = async () => {
+    const needing = (concept) => grid.getByRole('button', { name: `, ${concept}: Needs work` }).count();
+    return Math.max(...(await Promise.all(['Accepting', 'Reporting', 'Picking the time'].map(needing))));
+  };
+  await expect.poll(mostInNeed, { timeout: 240_000 }).toBeGreaterThan(1);
   await look(page, 'concepts-grid', 'laptop');
   await laptopPicture('concepts', page);
   await grid
