@@ -13,15 +13,15 @@ import { laptopPicture } from './support/picture.ts';
 const PROJECTOR = { width: 1280, height: 720 };
 const HABITS = {
   Ada: 'correct',
-  Ben: 'choosing',
+  Ben: 'accepting',
   Cem: 'reporting',
-  Dara: 'stubborn',
+  Dara: 'reporting',
   Eli: 'reporting',
   Fay: 'reporting',
-  Gus: 'choosing',
-  Hana: 'choosing',
+  Gus: 'accepting',
+  Hana: 'accepting',
   Ivo: 'guesser',
-  Jun: 'choosing',
+  Jun: 'accepting',
   Kai: 'slips',
   Lea: 'correct',
 };
@@ -64,12 +64,12 @@ test('the dashboard’s table of students keeps each battle’s mistakes, and th
   await expect(grid.getByRole('button', { name: /^Ada, .*: Understood/ }).first()).toBeVisible();
   await expect(grid.getByRole('button', { name: /^Ada, .*: Needs work/ })).toHaveCount(0);
   await expect(grid.getByRole('button', { name: /^Ada, What you can know/ })).toBeVisible();
-  // The projector names a concept only once two students need work on it, and that may take further battles.
+  // The projector names a concept only if two students need work on it. One more may clear their misses before then.
   const mostInNeed = async () => {
     const needing = (concept) => grid.getByRole('button', { name: `, ${concept}: Needs work` }).count();
     return Math.max(...(await Promise.all(['Accepting', 'Reporting', 'Picking the time'].map(needing))));
   };
-  await expect.poll(mostInNeed, { timeout: 240_000 }).toBeGreaterThan(1);
+  await expect.poll(mostInNeed, { timeout: 240_000 }).toBeGreaterThan(2);
   await look(page, 'concepts-grid', 'laptop');
   await laptopPicture('concepts', page);
   await grid
