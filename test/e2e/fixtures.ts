@@ -18,6 +18,9 @@ const LATE_POLL = /status of 400.*\/socket\.io\/\?/;
 /** A page may close its connection while the WebSocket is still opening. */
 const LATE_UPGRADE = /WebSocket is closed before the connection is established/;
 
+/** Socket.IO may write a frame after its WebSocket has begun to close, but before it hears of that. */
+const LATE_FRAME = /WebSocket is already in CLOSING or CLOSED state/;
+
 /** A full browser fetches the tab's icon when it likes, which may be after the test has stopped the server or cut the network. */
 const LATE_ICON = /net::ERR_.*\/icon\.svg$/;
 
@@ -33,7 +36,7 @@ export const test = base.extend<Fixtures>({
   tolerate: [
     async ({ browser }, use) => {
       const trouble = new Set<string>();
-      const tolerated = [LATE_POLL, LATE_UPGRADE, LATE_ICON];
+      const tolerated = [LATE_POLL, LATE_UPGRADE, LATE_FRAME, LATE_ICON];
       const onContext = (context: BrowserContext): void => watch(context, (line) => trouble.add(line));
       browser.on('context', onContext);
       await use((...patterns) => tolerated.push(...patterns));
