@@ -5,7 +5,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { LESSONS } from '../support/built-in-lessons.ts';
 import { isLong } from '../support/seeds.ts';
-import type { LessonRole } from '#shared/learning/lessons/goals.ts';
 import { expect, test } from './fixtures.ts';
 import { endNow, optionsOn, recordGame, rightOption, startLesson, verdictOn } from './support/lesson.ts';
 import { Person } from './support/person.ts';
@@ -53,7 +52,8 @@ const STUCK = [
 ];
 
 for (const [index, lesson] of LESSONS.entries()) {
-  for (const role of lesson.seats) {
+  // red-alone.spec.ts plays the red army, both with care and by tapping every messenger.
+  for (const role of lesson.seats.filter((seat) => seat !== 'red')) {
     const part = `${lesson.id} as ${role}`;
 
     if (isLong || MASHED.includes(part)) {
@@ -62,7 +62,7 @@ for (const [index, lesson] of LESSONS.entries()) {
         await startLesson(page, lesson.id, role);
         // Where there is a decision to make, even a masher who guesses every answer must fail.
         const isLucky = lesson.goals.some(({ kind }) => kind === 'decide') && !QUESTION_ONLY.includes(part);
-        const pressed = await mash(page, role, isLucky);
+        const pressed = await mash(page, isLucky);
         expect(pressed).not.toEqual([]);
         const missed = await page.getByRole('listitem').filter({ hasText: 'not reached' }).allInnerTexts();
         test.info().annotations.push({ type: 'presses', description: `${pressed.join(' | ')} → ${missed.join(' ')}` });
@@ -72,8 +72,7 @@ for (const [index, lesson] of LESSONS.entries()) {
       });
     }
 
-    // The red army has no rules to follow, and red-alone.spec.ts plays it.
-    if (role === 'red' || (!isLong && role !== lesson.seats[0])) continue;
+    if (!isLong && role !== lesson.seats[0]) continue;
 
     test(`a robot that follows the rules reaches all goals: ${part}`, async ({ page }) => {
       await recordGame(page);
@@ -97,15 +96,15 @@ const MAX_PRESSES = 600;
 const LOOK_MS = 100;
 
 /** Presses the most prominent control until the lesson ends or nothing changes any more. Returns what it pressed. */
-async function mash(page: Page, role: LessonRole, isLucky: boolean): Promise<readonly string[]> {
+async function mash(page: Page, isLucky: boolean): Promise<readonly string[]> {
   const pressed: string[] = [];
   const screens: string[] = [];
-  const desk = role === 'red' ? ':has(> #picked-messenger)' : '.seat :is(.controls:not(.isWarning), .choice)';
+  const desk = '.seat :is(.controls:not(.isWarning), .choice)';
   while (pressed.length < MAX_PRESSES) {
     const control = (await page.waitForFunction(mostProminent, desk)).asElement();
     if (control === null || (await verdictOn(page).isVisible())) break;
     const name = (await control.innerText()).replaceAll(/\s+/g, ' ').trim();
-    const parts = page.locator(role === 'red' ? 'main' : '.seat :is(.field, .desk), [role=dialog], .closing');
+    const parts = page.locator('.seat :is(.field, .desk), [role=dialog], .closing');
     // The row of replies and a cell's count grow even if a press only gets the same replies again.
     const lines = (await parts.allInnerTexts()).flatMap((text) => text.replaceAll(/×\d+/g, '').split('\n'));
     const screen = [name, ...new Set(lines)].join();
