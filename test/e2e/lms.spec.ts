@@ -105,7 +105,7 @@ test('a teacher connects a course, its people come in by its link, and the marks
     await expect(ada.getByText('Ada Byron').filter({ visible: true }).first()).toBeVisible();
     const elsewhere = await launch(TOVE);
     await elsewhere.getByRole('tab', { name: 'Settings' }).click();
-    await expect(elsewhere.getByText('You can get back in from your course.')).toBeVisible();
+    await expect(elsewhere.getByText('so that you can get in without your course')).toBeVisible();
     for (const page of [ada, elsewhere]) await page.context().close();
   });
 

@@ -29,14 +29,14 @@
   const home = $derived(inviteAddress(view.lan));
   const link = $derived(linkOf(credential, home));
   let isSaved = $derived(isLinkSaved(credential));
-  /** Says how the owner can get in from another browser. Null if they can't. */
-  const wayBack = $derived.by((): string | null => {
+  /** A connected course doesn't count, because replacing the link unties the owner's account in the LMS. */
+  const isSecure = $derived(isSaved || view.recoverable || isTiedHere(credential));
+  const advice = $derived.by((): string => {
     if (view.recoverable) return m.dashboard_link_recoverable();
     if (isSaved) return m.dashboard_link_saved();
-    if (isTiedHere(credential)) return m.account_recoverable();
-    return view.course ? m.dashboard_link_course() : null;
+    if (isSecure) return m.account_recoverable();
+    return view.course ? m.dashboard_link_course() : m.dashboard_link_lost();
   });
-  const isSecure = $derived(wayBack !== null);
   /** Whether the QR code is shown. Students who see the screen could scan the link. */
   let pictured = $state(false);
   let passphrase = $state('');
@@ -73,7 +73,7 @@
     {isSecure ? m.dashboard_access_secure() : m.dashboard_access_insecure()}
   </span>
 </p>
-<p class="readable">{wayBack ?? m.dashboard_link_lost()}</p>
+<p class="readable">{advice}</p>
 <form class="field-row" novalidate onsubmit={(event) => void setPassphrase(event)}>
   <!-- A password manager stores the passphrase under the class code. -->
   <input hidden readonly autocomplete="username" value={credential.code} />
