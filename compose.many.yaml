@@ -5,8 +5,8 @@ x-server: &server
   build: .
   environment:
     DATABASE_URL: postgresql://postgres@postgres/postgres
-    # Trust one proxy hop (nginx) to set X-Forwarded-For.
-    TRUST_PROXY: '1'
+    # Trust one proxy hop (nginx) to set X-Forwarded-For, unless .env says that there are more.
+    TRUST_PROXY: ${TRUST_PROXY:-1}
   depends_on: { postgres: { condition: service_healthy } }
   restart: unless-stopped
 services:

@@ -106,7 +106,7 @@ test.runIf(isInstalled('PostgreSQL'))(
     expect(said).toContain(`listen ${outside};`);
     expect(new Set(said.match(/(?<=server \w+:)\d+/g))).toEqual(new Set(read('Dockerfile').match(/(?<=EXPOSE )\d+/g)));
 
-    const [, TRUST_PROXY = ''] = /TRUST_PROXY: '(.+)'/.exec(said) ?? [];
+    const [, TRUST_PROXY = ''] = /TRUST_PROXY:-(.+)}/.exec(said) ?? [];
     const before = readdirSync(container.volume);
     const server = container.start('CMD', {
       HOST: '127.0.0.1',
