@@ -36,7 +36,7 @@ Options:
   --numbers N    The highest proposal number, from 1 to ${MAX_NUMBERS} (default: 3)
   --slip ID      Allow one violation of each listed rule, and print the shortest game that breaks agreement as a record
   --design D     Attack a design from the workshop, given as the lines that differ from the textbook, and end with a line of JSON
-  --record FILE  With --design, write the shortest attack on Paxos as a record
+  --record FILE  With --design, write the attack on Paxos as a record
   --help         Show this help
 
 Rules: ${SLIPS.join(' ')}
