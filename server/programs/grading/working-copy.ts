@@ -219,10 +219,13 @@ function restoreNames(root: string, names: FormerNames, files: readonly string[]
 export const isScript = (file: string, source: string): boolean =>
   /(\.(ba)?sh|\b(gnu)?makefile)$/i.test(file) || /^(\xEF\xBB\xBF)?#!/.test(source);
 
+/** The files that a build reads besides the code. */
+const BUILD_FILE = /(\.h(h|pp|xx)?|^(gnu)?makefile|^requirements\.txt)$/i;
+
 /** Notepad and PowerShell can write UTF-16, which interpreters and compilers don't read. */
 function repairEncoding(file: string): void {
   const name = originalName(path.basename(file));
-  const stats = CODE.test(name) || name === 'requirements.txt' ? lstatSync(file) : null;
+  const stats = CODE.test(name) || BUILD_FILE.test(name) ? lstatSync(file) : null;
   if (stats?.isFile() !== true || stats.size >= MEGABYTE) return;
   const bytes = readFileSync(file);
   const hasMark = ['fffe', 'feff'].includes(bytes.toString('hex', 0, 2));

@@ -69,6 +69,16 @@ test.each([
 });
 
 test.each([
+  ['paxos.h', 'mine\r\n'],
+  ['paxos.hpp', 'mine\r\n'],
+  ['Makefile', 'mine\n'],
+  ['requirements.txt', 'mine\r\n'],
+])('%s in UTF-16 is converted, so that the build can read it', async (name, expected) => {
+  const { root } = await uploaded({ 'acceptor.c': '', [name]: Buffer.from('\uFEFFmine\r\n', 'utf16le') });
+  expect(readFileSync(path.join(root, name), 'utf8')).toBe(expected);
+});
+
+test.each([
   ['two copies', { 'acceptor-2.py': 'a', 'acceptor (1).py': 'b' }, 'unclear', 'acceptor (1).py, acceptor-2.py'],
   ['two versions', { 'acceptor_v2.py': 'a', 'acceptor_final.py': 'b' }, 'unclear', 'acceptor_final.py'],
   ['two languages', { 'acceptor.py': 'a', 'acceptor.js': 'b' }, 'unclear', 'acceptor.js, acceptor.py'],
