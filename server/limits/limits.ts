@@ -53,7 +53,7 @@ export const LIMITS = {
   /**
    * Rooms that open without delay: per connection, and per address within ten minutes. A school shares one address, and
    * each solo lesson opens a room. Above these limits, requests are queued, and each room delays the next by `roomMs`.
-   * Classes and assignment attempts have the same limits, and are counted separately.
+   * Classes and assignment attempts have the same limits, and an address has a separate count of each.
    */
   roomsPerConnection: 30,
   roomsPerAddress: 1500,
