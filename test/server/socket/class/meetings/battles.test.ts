@@ -180,6 +180,8 @@ describe('seating', () => {
           // A countdown begins again after a restart.
           since.clear();
           await live.restart();
+          // Rooms load over many turns of the event loop, and a simulated second has only a few.
+          expect(await live.pass(10, () => !live.rooms.includes(null))).toBe(true);
         }
         await live.pass(3);
         for (const one of live.people.filter(({ page }) => page)) {
