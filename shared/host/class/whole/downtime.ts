@@ -44,7 +44,9 @@ export class ClassDowntime {
     const { outages, wallTime } = this.#deps;
     const gaps = outages.known.gaps.filter(canMoveDeadlines).slice(-1);
     this.#changedAt = gaps[0]?.id ?? wallTime();
-    if (gaps.length > 0) this.#log.append(null, () => [{ type: 'clock-jumped', gaps }]);
+    // The event would move the deadlines that a demonstration begins with, so that class goes by its age alone.
+    if (gaps.length > 0 && this.#log.decided.assignments.length === 0)
+      this.#log.append(null, () => [{ type: 'clock-jumped', gaps }]);
   }
 
   /** Makes up for the gaps since the class's last change. Call it on loading, before anything else is written. */

@@ -10,6 +10,7 @@ import { InProcessServer } from '../../../../../tools/bench/support/in-process-s
 import { SimulatedDashboard } from '../../../../../tools/bench/support/simulated-dashboard.ts';
 import { packPast } from '../../../../../tools/demo/pack-past.ts';
 import { playPast } from '../../../../../tools/demo/play-past.ts';
+import { mortalStore } from '../../../../support/mortal-store.ts';
 
 const NOW = Date.UTC(2027, 2, 15, 9, 20);
 
@@ -60,6 +61,29 @@ test('the demonstration opens in its third meeting, between two past weeks and t
   expect(assignments.map(({ scored }) => scored)).toEqual([23, 15]);
   const { rows } = (await desk.ask('gradebook', {})).gradebook;
   expect(rows.filter(({ marks }) => marks.slice(0, 2).includes(null))).toHaveLength(2);
+});
+
+test('an outage before a demonstration opens doesn’t move its deadlines, but a later one does', async () => {
+  let now = () => NOW;
+  const server = serverWith(
+    built,
+    mortalStore(() => now()),
+  );
+  now = server.wallTime;
+  const restartAfter = async (pause) => {
+    await server.restart(pause);
+    await server.settle();
+  };
+  const { credential } = await visit(server);
+  const dueIn = async (opened) => {
+    const { assignments } = (await enter(server, opened)).view;
+    return Math.round((assignments[1].until - server.wallTime()) / DAY_MS);
+  };
+  await restartAfter(DAY_MS);
+  const later = (await visit(server)).credential;
+  expect(await dueIn(later)).toBe(2);
+  await restartAfter(0);
+  expect([await dueIn(credential), await dueIn(later)]).toEqual([2, 2]);
 });
 
 test('five students keep their misconception, and others lose theirs in the second week', async () => {
