@@ -5,9 +5,13 @@
 import { once, type EventEmitter } from 'node:events';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
+import type { Platform } from '#server/lms/platforms.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { sendingStream } from '#shared/host/base/stream-names.ts';
 import { fakeClock } from '../../tools/bench/support/fake-clock.ts';
 import { eventually } from '../support/eventually.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
+import { PLATFORM, startLms, type Activity, type Lms } from './lms.ts';
 import { startProvider, type Login, type Provider } from './provider.ts';
 import type { Action, ByClient, Step } from './transcript.ts';
 
@@ -30,6 +34,12 @@ interface View {
   readonly code: string;
 }
 
+/** The server's store, and the function with which its release registers an LMS there. */
+interface Operator {
+  readonly store: Store;
+  readonly storeRegistration: (store: Store, platform: Platform) => Promise<void>;
+}
+
 export class Driver {
   readonly clock = fakeClock();
   /** The server's address. Set it before the first action. */
@@ -42,6 +52,7 @@ export class Driver {
   readonly #classes = new Map<string, string>();
   #frames: ByClient<unknown[][]> = {};
   #provider: Provider | undefined;
+  #lms: (Lms & Operator) | undefined;
   #pending = 0;
   #calls = 0;
 
@@ -57,6 +68,11 @@ export class Driver {
     this.#provider = await startProvider();
   }
 
+  /** Starts the LMS of `lms.ts`. The server knows nothing of it before the action `register LMS`. Call it after `offerSignIn`. */
+  async offerLms(operator: Operator): Promise<void> {
+    this.#lms = { ...(await startLms(this.wallTime, () => this.origin)), ...operator };
+  }
+
   /** Holds back the next action until this work is done. */
   async track<Result>(work: Promise<Result>): Promise<Result> {
     this.#pending += 1;
@@ -69,16 +85,17 @@ export class Driver {
   }
 
   /** Wraps a store so that every call to it, or to its heartbeat, is tracked. */
-  tracked<Store extends object>(store: Store): Store {
+  tracked<Tracked extends object>(store: Tracked): Tracked {
     const wrapped = (member: object) =>
       typeof member === 'function' ? (...args: unknown[]) => this.track(member(...args)) : this.tracked(member);
-    return Object.fromEntries(Object.entries(store).map(([name, member]) => [name, wrapped(member)])) as Store;
+    return Object.fromEntries(Object.entries(store).map(([name, member]) => [name, wrapped(member)])) as Tracked;
   }
 
   async perform(action: Action): Promise<Step> {
     this.#frames = {};
     const isWait = action.request === 'wait';
     const answer = isWait ? undefined : await this.#send(action);
+    if (action.request === 'sendGrades') await this.#sendingEnded(action.who);
     await this.#idle();
     for (let left = isWait ? Number(action.payload) : TICK_MS; left > 0; left -= TICK_MS) {
       this.clock.advance(TICK_MS);
@@ -90,7 +107,15 @@ export class Driver {
 
   close(): void {
     for (const socket of this.#sockets.values()) socket.close();
+    // Each puts back the `fetch` that it found, so they close in reverse order.
+    this.#lms?.close();
     this.#provider?.close();
+  }
+
+  /** Grades are sent in the background, and the sender holds a lease until it has finished. */
+  async #sendingEnded(who: string): Promise<void> {
+    const lease = sendingStream(this.#classes.get(who) ?? '');
+    await eventually(async () => (await this.#lms?.store.lengths([lease]))?.size === 0, 'the sending of grades to end');
   }
 
   async #idle(): Promise<void> {
@@ -105,6 +130,8 @@ export class Driver {
   async #send({ who, request, payload, noCallback, replaces }: Action): Promise<unknown> {
     if (request === 'hang up') return this.#hangUp(who);
     if (request === 'log in') return this.#provider?.logIn(payload as Login);
+    if (request === 'register LMS') return this.#lms?.storeRegistration(this.#lms.store, PLATFORM);
+    if (request === 'open activity') return this.#lms?.launch(payload as Activity);
     const [method = '', route] = request.split(' ');
     if (route !== undefined) return this.#fetch(method, route, payload);
     const socket = this.#sockets.get(who) ?? (await this.#connect(who, replaces));

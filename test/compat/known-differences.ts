@@ -81,24 +81,6 @@ const PAUSED_TURN: KnownDifference = {
     "This turn goes on after the restart, so bots take over after today's shorter wait, and today's rule times it.",
 };
 
-const STOPPED_TURN_STANDS: KnownDifference = {
-  checks: ['wire'],
-  at: /^Anke arrange end-match: views\.\w+\.\w+\.versus\.match\.ladder\.length$/,
-  reason: 'A turn stands if the host ends the match before it is played again.',
-};
-
-const NIGHTS_TICK: KnownDifference = {
-  checks: ['wire'],
-  at: /\.countables(\.|$)/,
-  reason: 'Nights and single games are listed too.',
-};
-
-const JOINED_LATE: KnownDifference = {
-  checks: ['wire'],
-  at: /^dean gradebook: answer\.gradebook\.rows\.\d+\.unassigned\.(0|length)$/,
-  reason: 'A meeting that had ended when a student joined is not assigned to them.',
-};
-
 const OTHERS_EXTENSION: KnownDifference = {
   checks: ['stored'],
   at: /^zoe ownTerm: answer\.gradebook\.staleIn$/,
@@ -106,47 +88,20 @@ const OTHERS_EXTENSION: KnownDifference = {
 };
 
 const CUMULATIVE_STANDINGS: KnownDifference = {
-  checks: ['wire', 'stored'],
+  checks: ['stored'],
   at: /^(mentor|reader|professor|captain|marshal) \w+: answer\.(standings|diagnosis)\.|^(.*views\.(Oto|uma)\.\w+|reader evidence: answer|Oto enterClass: answer\.class)\.marks\.weakest\.length$/,
   reason: "A standing rests on all of a student's work up to the end of a week, which includes its homework.",
 };
 
-/** Where the transcript has a second device under a name. */
-const SECOND_DEVICES: readonly KnownDifference[] = [
-  {
-    checks: ['wire'],
-    at: /^(namesake attend|borrowed claim|mentor enterClass): (answer\.name|.*\.(students\.\d+\.(name|record|key|listed)|ticket\.students))$/,
-    reason: "It is in the student's record and has their name at once, and the exit ticket counts them as one.",
-  },
-  {
-    checks: ['wire'],
-    at: /: (views\.mentor\.\w+\.(students\.(5\.|length)|absent\.\d\.)|(?<=^mentor enterClass: )answer\.class\.(students\.(5\.|length)|absent\.\d\.)|views\.(Hana|Ilya)\.\w+\.seats\.\d+\.(member|name)$)|^mentor admitClaims: answer\.admitted$/,
-    reason: "There is no bulk join, which gave up the first device's seat.",
-  },
-  {
-    checks: ['wire', 'stored'],
-    at: /^mentor (marks: answer\.marks\.s7\.activities\.offered|gradebook: answer\.gradebook\.rows\.5\.merged\.(0|length))$/,
-    reason: "Mona's devices pool their activities, and the second is no merged record.",
-  },
-  {
-    checks: ['wire'],
-    at: /^(phone|tutor) [\w ]+: (answer\.class|views\.(phone|tutor)\.\w+)\.(student|students\.length|absent\.(0|length))$/,
-    reason:
-      "Gus's second device is listed as locked out instead of absent, and keeps its own seat when it is approved.",
-  },
-];
+const POOLED_DEVICES: KnownDifference = {
+  checks: ['stored'],
+  at: /^mentor (marks: answer\.marks\.s7\.activities\.offered|gradebook: answer\.gradebook\.rows\.5\.merged\.(0|length))$/,
+  reason: "Mona's devices pool their activities, and the second is no merged record.",
+};
 
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '0.11.0': [
-    OTHERS_EXTENSION,
-    NIGHTS_TICK,
-    JOINED_LATE,
-    CUMULATIVE_STANDINGS,
-    PAUSED_TURN,
-    STOPPED_TURN_STANDS,
-    ...SECOND_DEVICES,
-  ],
+  '0.11.0': [OTHERS_EXTENSION, CUMULATIVE_STANDINGS, PAUSED_TURN, POOLED_DEVICES],
   '0.10.0': [
     CUMULATIVE_STANDINGS,
     OTHERS_EXTENSION,

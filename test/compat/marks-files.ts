@@ -5,7 +5,7 @@ import type { Answer } from '#shared/wire/wire.ts';
 import { RETURN_VISIT, type Driver } from './driver.ts';
 import type { ExportCode } from './exports.ts';
 import { tokenOf } from './recording.ts';
-import type { Devices } from './scenario-marks-devices.ts';
+import type { MarkedClass } from './scenario-marks-devices.ts';
 import { DEADLINE } from './scenario-marks.ts';
 
 /** The marks are exported twice. */
@@ -13,23 +13,27 @@ export const DAYS = { 'before the deadline': RETURN_VISIT, 'after the deadline':
 
 export type Files = Record<string, string>;
 
-/** What `record-marks.ts` writes beside a stored class. */
-export interface StoredMarks {
+/** It has `devices` from 0.11.0 on, and `work` from 0.12.0 on. */
+interface StoredClass extends Partial<MarkedClass> {
   readonly code: string;
-  /** Only from 0.11.0 on. */
-  readonly devices?: Devices;
   readonly files: Record<keyof typeof DAYS, Files>;
+}
+
+/** What `record-marks.ts` writes beside a stored class. */
+export interface StoredMarks extends StoredClass {
+  /** The classes of `scenario-marks-access.ts`, by their instructors' names. Only from 0.12.0 on. */
+  readonly restricted?: Record<string, StoredClass>;
 }
 
 export type Dashboard = Awaited<ReturnType<typeof dashboardAt>>;
 
-export async function dashboardAt(driver: Driver, code: string) {
+export async function dashboardAt(driver: Driver, code: string, who = 'teacher') {
   const request = async <Name extends RequestName>(name: Name, payload: Requests[Name]) => {
-    const answer = (await driver.perform({ who: 'teacher', request: name, payload })).answer as Answer<Name>;
+    const answer = (await driver.perform({ who, request: name, payload })).answer as Answer<Name>;
     if (!answer.ok) throw new Error(`${name}: ${JSON.stringify(answer)}`);
     return answer as Extract<Answer<Name>, { ok: true }>;
   };
-  const desk = (await request('enterClass', { code, token: tokenOf('teacher') })).class as DashboardView;
+  const desk = (await request('enterClass', { code, token: tokenOf(who) })).class as DashboardView;
   return { request, desk };
 }
 

@@ -49,7 +49,9 @@ async function expectEveryPlan({ desk, request }, log): Promise<void> {
 const exportedToday = (name: string, start: number, restarts = 0): Promise<Files> =>
   readToday(name, start, restarts, (dashboard) => marksFiles(todaysPage, dashboard));
 
-async function readToday(name: string, start: number, restarts: number, read) {
+/** `instructor` selects one of the release's `restricted` classes. */
+async function readToday(name: string, start: number, restarts: number, read, instructor?: string) {
+  const { code } = instructor === undefined ? stored(name) : stored(name).restricted[instructor];
   const folder = folderWith(path.join(MARKS_FOLDER, `${name}.db`));
   useEnglishBrowser();
   for (let left = restarts; ; left -= 1) {
@@ -58,8 +60,8 @@ async function readToday(name: string, start: number, restarts: number, read) {
     const server = await startServer({ store: driver.tracked(store), clock: driver.clock, wallTime: driver.wallTime });
     driver.origin = server.origin;
     try {
-      const dashboard = await dashboardAt(driver, stored(name).code);
-      await expectEveryPlan(dashboard, await store.read(classStream(stored(name).code)));
+      const dashboard = await dashboardAt(driver, code, instructor);
+      await expectEveryPlan(dashboard, await store.read(classStream(code)));
       if (left === 0) return await read(dashboard);
     } finally {
       driver.close();
@@ -169,6 +171,14 @@ describe.each(Object.entries(DAYS))('marks exported %s', (day, start) => {
       return expectSumsToGiveMarks(gradebook, (asked) => request('evidence', asked));
     });
     expect(kinds).not.toEqual([]);
+  });
+
+  const restricted = releases.flatMap(([number, name]) =>
+    Object.keys(stored(name).restricted ?? {}).map((instructor) => [instructor, number, name]),
+  );
+  test.each(restricted)('the “%s” class of release %s exports the same marks', async (instructor, _, name) => {
+    const after = await readToday(name, start, 0, (dashboard) => marksFiles(todaysPage, dashboard), instructor);
+    expect(changes(stored(name).restricted[instructor].files[day], after)).toEqual([]);
   });
 
   test('a class begun on 0.3.0 and continued on 0.4.0 keeps the marks that each release gave', async () => {

@@ -1,7 +1,7 @@
 /**
  * node test/compat/record-marks.ts COMMIT
  *
- * Stores the class of `scenario-marks.ts` with a release's own server, and exports its marks with that release's own
+ * Stores the classes of `scenario-marks*.ts` with a release's own server, and exports their marks with that release's own
  * dashboard. It never replaces a file in marks/.
  */
 import * as fs from 'node:fs';
@@ -10,7 +10,8 @@ import { FIRST_VISIT, type Driver } from './driver.ts';
 import { dashboardAt, DAYS, marksFiles, type Files } from './marks-files.ts';
 import type { Recording } from './recording.ts';
 import { loadRelease, output, record, scratch } from './release.ts';
-import { VISITS_AFTER_OUTAGES } from './scenario-marks-devices.ts';
+import { restrictedClasses } from './scenario-marks-access.ts';
+import { VISITS_AFTER_OUTAGES, type MarkedClass } from './scenario-marks-devices.ts';
 import { DEADLINE, markedClass } from './scenario-marks.ts';
 import { MARKS_FOLDER } from './transcript.ts';
 
@@ -33,16 +34,27 @@ async function recordMarks(commit: string): Promise<void> {
     });
     return result;
   }
-  const marked = await visit(database, FIRST_VISIT, markedClass);
+  const { marked, others } = await visit(database, FIRST_VISIT, async (recording) => ({
+    marked: await markedClass(recording),
+    others: await restrictedClasses(recording, DEADLINE),
+  }));
   for (const { start, play } of VISITS_AFTER_OUTAGES)
     await visit(database, start, (recording) => play(recording, marked, DEADLINE));
-  const { code, devices } = marked;
-  const files: Record<string, Files> = {};
-  for (const [day, start] of Object.entries(DAYS)) {
-    fs.cpSync(database, copy);
-    files[day] = await visit(copy, start, async (_, driver) => marksFiles(release, await dashboardAt(driver, code)));
+  async function withFiles(stored: MarkedClass, instructor?: string) {
+    const files: Record<string, Files> = {};
+    for (const [day, start] of Object.entries(DAYS)) {
+      fs.cpSync(database, copy);
+      files[day] = await visit(copy, start, async (_, driver) =>
+        marksFiles(release, await dashboardAt(driver, stored.code, instructor)),
+      );
+    }
+    return { ...stored, files };
   }
-  fs.writeFileSync(path.join(output, `${commit}.json`), `${JSON.stringify({ code, devices, files }, null, 2)}\n`);
+  const restricted: Record<string, object> = {};
+  for (const [instructor, stored] of Object.entries(others))
+    restricted[instructor] = await withFiles(stored, instructor);
+  const written = { ...(await withFiles(marked)), restricted };
+  fs.writeFileSync(path.join(output, `${commit}.json`), `${JSON.stringify(written, null, 2)}\n`);
   fs.cpSync(output, MARKS_FOLDER, { recursive: true, force: false });
 }
 

@@ -6,6 +6,7 @@ export { saveLines } from '#client/replay/library/saved-lines.ts';
 export { anonymise } from '#client/replay/library/share/anonymise.ts';
 export { lastingLinkTo } from '#client/replay/library/share/lasting-link.ts';
 export { configFrom } from '#server/config.ts';
+export { storeRegistration } from '#server/lms/platforms.ts';
 export { backUp } from '#server/store/backup.ts';
 export { heartbeatIn } from '#server/store/heartbeat-file.ts';
 export { openPostgres } from '#server/store/open-postgres.ts';

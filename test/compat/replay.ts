@@ -1,14 +1,13 @@
 /** Replays a release's transcript against today's server and lists everything that no longer matches. */
 import { onTestFinished, vi } from 'vitest';
 import { configFrom } from '#server/config.ts';
-import { RED_MOVE_MS } from '#shared/engine/game/commands.ts';
-import * as versus from '#shared/engine/room/versus.ts';
+import { storeRegistration } from '#server/lms/platforms.ts';
 import { judgeGame } from '#shared/host/base/judge-game.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { startServer } from '../support/live-server.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
-import { Driver, FIRST_VISIT, SEED } from './driver.ts';
+import { Driver, SEED } from './driver.ts';
 import { CAMPUS_VARIABLES } from './provider.ts';
 import { isBefore, kindOf, parseLines, REMOVED, type Release, type Step } from './transcript.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
@@ -54,8 +53,9 @@ class IdMap {
     if (this.#unmapped.delete(recorded)) this.#mapped.set(recorded, actual);
   }
 
+  /** The latest comes first, because it may contain an earlier one, as a launch's proof does its flow. */
   translate(text: string): string {
-    return [...this.#mapped].reduce((result, [recorded, actual]) => result.replaceAll(recorded, actual), text);
+    return [...this.#mapped].reduceRight((result, [recorded, actual]) => result.replaceAll(recorded, actual), text);
   }
 }
 
@@ -95,10 +95,12 @@ export async function drive(
   protocols = ALL_PROTOCOLS,
 ): Promise<Driver> {
   const driver = new Driver(start, wireVersion);
+  const opened = store(driver.wallTime);
   await driver.offerSignIn();
+  await driver.offerLms({ store: opened, storeRegistration });
   const server = await startServer({
     protocols,
-    store: driver.tracked(store(driver.wallTime)),
+    store: driver.tracked(opened),
     clock: driver.clock,
     wallTime: driver.wallTime,
     ids: { seed: () => SEED },
@@ -120,29 +122,8 @@ function keepRecordedPace(): void {
   onTestFinished(() => mayStarve.mockRestore());
 }
 
-/** For the same reason, a new match keeps the pace that it had up to 0.11.0. Every recorded match has six defenders. */
-function keepRecordedMatches(): void {
-  const { versusRules } = versus;
-  const redLimits = { moves: 10, ends: 155_000 };
-  const rules = vi.spyOn(versus, 'versusRules').mockImplementation((room, people) => {
-    const todays = versusRules(room, people);
-    const valley = { ...room.settings.valley, walk: [4000, 6000] } as const;
-    return { ...todays, valley, night: redLimits.ends, redLimits, pace: [800, 1600] };
-  });
-  const todaysMoves = { ...RED_MOVE_MS };
-  const { idle } = versus.MATCH_TAKEOVER_MS;
-  versus.MATCH_TAKEOVER_MS.idle = 20_000;
-  Object.assign(RED_MOVE_MS, { hold: 20_000, raid: 10_000 });
-  onTestFinished(() => {
-    rules.mockRestore();
-    Object.assign(RED_MOVE_MS, todaysMoves);
-    versus.MATCH_TAKEOVER_MS.idle = idle;
-  });
-}
-
 export async function replay(release: Release, transcript: readonly Step[], visit: Visit): Promise<Replayed> {
   if (isBefore(release, '0.11.0')) keepRecordedPace();
-  if (isBefore(release, '0.12.0') && visit.start === FIRST_VISIT) keepRecordedMatches();
   const driver = await drive(visit, recordedProtocols(release));
   const ids = new IdMap();
   const views: Step['views'] = {};

@@ -1,5 +1,6 @@
 /** The part of the scenario for a student's devices, raised hands, released keys and a meeting's recap. */
-import { clientsOf, type Client, type Recording } from './recording.ts';
+import { clientsOf, tokenOf, type Client, type Recording } from './recording.ts';
+import { beginSheet } from './scenario-mastery.ts';
 import { hangUp } from './scenario-rooms.ts';
 import { RICH_QUESTION } from './scenario-sections.ts';
 
@@ -23,6 +24,7 @@ async function devices(recording: Recording, code: string): Promise<void> {
   }
   const { pin } = await Rhea.send('offerPin', { code, token: Rhea.token });
   await laptop.send('pair', { code, token: laptop.token, pin });
+  await Rhea.send('pinStatus', { code, token: Rhea.token, pin });
   await namesake.send('pair', { code, token: namesake.token, pin }, 'bad-pin');
   await namesake.send('attend', { code, name: 'Saul', token: namesake.token });
   await namesake.send('namesake', { code, token: namesake.token });
@@ -49,6 +51,27 @@ async function meeting(recording: Recording, code: string): Promise<void> {
   await warden.teach('next-meeting', { from: 1 });
 }
 
+/** Three more devices type Rhea's name and repeat her homework, and the instructor deals with each. A fourth gives the name up. */
+async function secondTries(recording: Recording, code: string): Promise<void> {
+  const { warden, kiosk } = clientsOf(recording, 'warden', 'kiosk');
+  const task = { kind: 'questions', concepts: ['choosing'], count: 2 };
+  await warden.teach('assign', { task, title: 'Quiz', until: null, scheme: 2 });
+  for (const [device, answers] of Object.entries({ Rhea: 'rw', chosen: 'rr', moved: 'wr', discarded: 'ww' })) {
+    if (device !== 'Rhea') await kiosk.send('attend', { code, name: 'Rhea', token: tokenOf(device), returning: true });
+    const sheet = await beginSheet(recording, code, 1, device);
+    await sheet.answer(answers);
+  }
+  for (const command of [
+    { type: 'discard-work', who: 'p4' },
+    { type: 'move-work', who: 'p3', to: 'r2' },
+    { type: 'settle', column: 'homework_1', seen: ['p1', 'p2'], counts: 'p2' },
+  ])
+    await warden.send('records', { command: { ...command, record: 'r1' } });
+  await kiosk.send('attend', { code, name: 'Rhea', token: kiosk.token, returning: true });
+  await kiosk.send('dropName', { code, token: kiosk.token });
+  await hangUp({ kiosk });
+}
+
 async function signOut(recording: Recording, code: string): Promise<void> {
   const { library } = clientsOf(recording, 'library');
   const { token } = library;
@@ -69,6 +92,8 @@ export async function devicesReadBack(recording: Recording, code: string): Promi
   await enterClass(warden, code);
   await warden.send('recap', { meeting: 1 });
   await warden.send('studentWork', { record: 'r1', scope: { meeting: 1 } });
+  await warden.send('trend', {});
+  await warden.send('gameResults', {});
   await warden.send('sheets', {});
   await warden.send('gradebook', {});
   await hangUp({ warden, library, ...students });
@@ -80,6 +105,7 @@ export async function devicesFirstVisit(recording: Recording): Promise<string> {
   await enterClass(warden, code);
   await devices(recording, code);
   await meeting(recording, code);
+  await secondTries(recording, code);
   await signOut(recording, code);
   await devicesReadBack(recording, code);
   return code;

@@ -392,7 +392,7 @@ export async function markedClass(recording: Recording): Promise<MarkedClass> {
   const { code } = await teacher.send('openClass', { token, settings: { room: SETTINGS, leftovers: 'bots' } });
   await teacher.send('enterClass', { code, token });
   await teacher.send('roster', { students: [...ROSTER, ...DEVICE_STUDENTS.map(rosterEntryOf)], only: false });
-  const marked = { code, devices: {} };
+  const marked = { code, devices: {}, work: {} };
   await meetings(recording, code);
   const assignments = await homework(recording, code);
   await adjustments(recording, code, assignments);

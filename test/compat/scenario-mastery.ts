@@ -49,17 +49,17 @@ export function ticketOf(recording: Recording, student: Client, code: string) {
   return quizOf(recording, send, async () => (await enterClass(student, code)).quiz);
 }
 
-function sheetOf(recording: Recording, code: string, assignment: number, name: string) {
+function sheetOf(recording: Recording, code: string, assignment: number, name: string, as = tokenOf(name)) {
   const { home } = clientsOf(recording, 'home');
   const address = { code, assignment, token: tokenOf(`${name}-${assignment}`) };
   const send = (command?: object, refusal?: string) => home.send('worksheet', { ...address, command }, refusal);
-  const begin = () => home.send('beginWorksheet', { ...address, as: tokenOf(name) });
+  const begin = () => home.send('beginWorksheet', { ...address, as });
   return { ...quizOf(recording, send, async () => (await send()).worksheet.quiz), send, begin };
 }
 
-/** The student has joined the class with `tokenOf(name)`. */
-export async function beginSheet(recording: Recording, code: string, assignment: number, name: string) {
-  const sheet = sheetOf(recording, code, assignment, name);
+/** The student has joined the class with the token `as`, which defaults to `tokenOf(name)`. */
+export async function beginSheet(recording: Recording, code: string, assignment: number, name: string, as?: string) {
+  const sheet = sheetOf(recording, code, assignment, name, as);
   await sheet.begin();
   return sheet;
 }
@@ -82,14 +82,11 @@ async function trackedBattle(recording: Recording, code: string): Promise<string
   return session;
 }
 
-/** Mona has lost her phone, and is readmitted. In the ticket, Hana returns to the question that she skipped, and Ilya doesn't. */
+/** Mona has lost her phone, and borrows another. In the ticket, Hana returns to the question that she skipped, and Ilya doesn't. */
 async function restOfTheMeeting(recording: Recording, code: string): Promise<void> {
   const { mentor, Hana, Ilya, borrowed } = clientsOf(recording, 'mentor', 'Hana', 'Ilya', 'borrowed');
   await hangUp(clientsOf(recording, ...STUDENTS.slice(2)));
-  await borrowed.send('claim', { code, name: 'Mona', token: borrowed.token, again: false });
-  const claims = (await enterClass(mentor, code)).claims.map(({ claim, student }) => ({ claim, student }));
-  await mentor.send('admitClaims', { claims });
-  await borrowed.send('claim', { code, name: 'Mona', token: borrowed.token, again: true });
+  await borrowed.send('attend', { code, name: 'Mona', token: borrowed.token, returning: true });
 
   await mentor.teach('go', { from: 2, to: 3, ...AS_A_PAGE });
   for (const student of [Hana, Ilya]) {

@@ -5,6 +5,7 @@ import { courseFirstVisit, courseReturnVisit } from './scenario-course.ts';
 import { cunningFirstVisit, cunningReturnVisit } from './scenario-cunning.ts';
 import { devicesFirstVisit, devicesReadBack } from './scenario-devices.ts';
 import { friendsFirstVisit, friendsReturnVisit } from './scenario-friends.ts';
+import { lmsFirstVisit, lmsReturnVisit } from './scenario-lms.ts';
 import { masteryFirstVisit, masteryReturnVisit, unfinishedTicket } from './scenario-mastery.ts';
 import { materialFirstVisit, materialReturnVisit } from './scenario-material.ts';
 import { reasonsFirstVisit, reasonsReturnVisit } from './scenario-reasons.ts';
@@ -237,9 +238,8 @@ async function administration(recording: Recording) {
   await tutor.teach('set-steps', { steps: ['arrive', 'end'].map((kind) => ({ kind, minutes: 5 })) });
   await tutor.teach('go', { from: 0, to: 1 });
   await tutor.teach('hold-wall', { scene: 'code' });
-  await phone.send('claim', { code, name: 'Gus', token: phone.token, again: false });
-  await tutor.send('answerClaim', { claim: (await enterClass()).class.claims[0]?.claim, admit: true });
-  await phone.send('claim', { code, name: 'Gus', token: phone.token, again: true });
+  await phone.send('attend', { code, name: 'Gus', token: phone.token, returning: true });
+  await tutor.send('records', { command: { type: 'let-in', students: ['s2'] } });
   await phone.send('enterClass', { code, token: phone.token });
   await phone.study('leave');
 
@@ -247,6 +247,12 @@ async function administration(recording: Recording) {
   await gus.send('join', { code: room.code, name: 'Gus', token: gus.token });
   await gus.enter(room.code);
   await ivy.enter(room.code, room.token);
+  await gus.send('hang up');
+  const claim = { code: room.code, name: 'Gus', token: tokenOf('tablet') };
+  await phone.send('claim', { ...claim, again: false });
+  const { claims } = (await ivy.enter(room.code, room.token)).room;
+  await ivy.send('answerClaim', { claim: claims[0]?.claim, admit: true, room: room.code });
+  await phone.send('claim', { ...claim, again: true });
   await ivy.arrange('speed', { speed: 2 });
   await ivy.arrange('remove', { member: 'm2' });
   await ivy.send('look', { code: 42 }, 'bad-request');
@@ -292,6 +298,7 @@ export async function firstVisit(recording: Recording) {
   const practised = await masteryFirstVisit(recording);
   const reasons = await reasonsFirstVisit(recording);
   const devices = await devicesFirstVisit(recording);
+  const connected = await lmsFirstVisit(recording);
 
   const finished = await finishedRoom(recording);
   const unfinished = await unfinishedRoom(recording);
@@ -326,6 +333,7 @@ export async function firstVisit(recording: Recording) {
     mastery,
     reasons,
     devices,
+    connected,
   };
 }
 
@@ -379,6 +387,7 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
   await masteryReturnVisit(recording, stored.mastery);
   await reasonsReturnVisit(recording, stored.reasons);
   await devicesReadBack(recording, stored.devices);
+  await lmsReturnVisit(recording, stored.connected);
   await cunningReturnVisit(recording, stored.cunning);
   await signInReturnVisit(recording, stored.campus);
 }

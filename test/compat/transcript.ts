@@ -10,9 +10,9 @@ export const MARKS_FOLDER = path.join(import.meta.dirname, 'marks');
 /** One action of one client. */
 export interface Action {
   readonly who: string;
-  /** A socket request such as `join`, an HTTP request such as `POST /forks`, `wait`, `hang up` or `log in`. */
+  /** A socket request such as `join`, an HTTP request such as `POST /forks`, `wait`, `hang up`, `log in`, `register LMS` or `open activity`. */
   readonly request: string;
-  /** For `wait`, the number of milliseconds. For `log in`, a visit to the provider of campus sign-in. */
+  /** For `wait`, the number of milliseconds. For `log in`, a visit to the provider of campus sign-in, and for `open activity`, one to the LMS. */
   readonly payload?: unknown;
   /** Sends the socket request without an acknowledgement callback. */
   readonly noCallback?: true;
