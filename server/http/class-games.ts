@@ -43,7 +43,7 @@ export async function listGames(
   if (classroom === null || who === null) return refused('bad-token');
   const { state, personalData, access } = classroom;
   const teacher = teacherByToken(state, hashToken(token));
-  const own = personalData.deviceWith(hashToken(token))?.own.pseudonyms.filter(isMeetingPseudonym) ?? [];
+  const own = personalData.signedInWith(hashToken(token))?.record.pseudonyms.filter(isMeetingPseudonym) ?? [];
   const isTheirs = ({ room }: PlayedGame): boolean =>
     teacher
       ? access.seesGamesIn(teacher, room)

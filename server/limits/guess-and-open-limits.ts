@@ -112,7 +112,7 @@ export class GuessAndOpenLimits {
 
   /** Each kind is counted separately, so opening rooms cannot stop an instructor from opening a class. */
   async open<Opened extends { readonly ok: boolean }>(
-    kind: 'room' | 'class' | 'attempt' | 'passphrase',
+    kind: 'room' | 'class' | 'attempt' | 'passphrase' | 'sign-in',
     work: () => Promise<Opened>,
   ): Promise<Opened | Refused> {
     const isOpen = (opened: Opened | null) => opened?.ok === true;

@@ -46,6 +46,8 @@ const LAUNCH = v.object({
   [CLAIM.deployment]: subSchema,
   [CLAIM.roles]: v.array(v.string()),
   [CLAIM.context]: v.object({ id: subSchema, title: optionalText, label: optionalText }),
+  [CLAIM.link]: v.nullish(v.object({ id: v.nullish(v.pipe(v.unknown(), v.transform(String))) })),
+  [CLAIM.platform]: v.nullish(v.object({ product_family_code: optionalText })),
   [CLAIM.person]: v.nullish(v.object({ person_sourcedid: optionalText })),
   [CLAIM.members]: v.nullish(v.object({ context_memberships_url: address })),
   [CLAIM.grades]: v.nullish(v.object({ lineitems: address })),
@@ -180,6 +182,15 @@ function launchOf(claims: Claims, { id: platform, issuer }: Platform): Launch | 
       title: tidyText((context.title || context.label).slice(0, LONGEST_TITLE), LONGEST_TITLE) ?? issuer,
       membersUrl: claims[CLAIM.members]?.context_memberships_url ?? null,
       columnsUrl: claims[CLAIM.grades]?.lineitems ?? null,
+      ...entranceOf(claims, issuer),
     },
   };
+}
+
+/** LTI has no address that opens an activity, but Moodle's follows from its id. The `return_url` would hold this user's session key. */
+function entranceOf(claims: Claims, issuer: string): Pick<Course, 'lms' | 'address'> {
+  if (claims[CLAIM.platform]?.product_family_code !== 'moodle') return {};
+  const id = claims[CLAIM.link]?.id ?? '';
+  const isKnown = /^\d+$/.test(id) && /^https?:\/\//.test(issuer);
+  return { lms: 'Moodle', ...(isKnown && { address: `${issuer.replace(/\/$/, '')}/mod/lti/view.php?l=${id}` }) };
 }

@@ -8,6 +8,8 @@ export const CLAIM = {
   version: `${SPEC}/lti/claim/version`,
   deployment: `${SPEC}/lti/claim/deployment_id`,
   context: `${SPEC}/lti/claim/context`,
+  link: `${SPEC}/lti/claim/resource_link`,
+  platform: `${SPEC}/lti/claim/tool_platform`,
   roles: `${SPEC}/lti/claim/roles`,
   person: `${SPEC}/lti/claim/lis`,
   members: `${SPEC}/lti-nrps/claim/namesroleservice`,

@@ -22,6 +22,9 @@ import { asksForHelp, firstAttemptAt, isOneButton, optionFor, type Habit } from 
 import { newStuckReporter } from '../wire/stumbles.ts';
 import type { RuleId } from '../engine/game/verdict.ts';
 
+/** Simulated students have nothing to protect, so they share a PIN. */
+const PIN = '480516';
+
 type On<Name extends keyof ServerToClient> = (event: Name, listener: ServerToClient[Name]) => void;
 
 export interface StudentSocket {
@@ -148,7 +151,7 @@ export class SimulatedStudent {
   async #catchUp(): Promise<void> {
     const { code, token, name } = this.#options;
     if (this.#class === null || this.#class.absent) {
-      await this.#ask('attend', { code, name, token });
+      await this.#ask('attend', { code, name, token, newPin: PIN });
       await this.#ask('enterClass', { code, token }, (answer) => {
         if (answer.ok && answer.class.role === 'student') this.#class = answer.class;
       });
@@ -345,11 +348,11 @@ export class SimulatedStudent {
   }
 
   #homeworkTask(): Task | null {
-    const { code, token, name, doesHomework } = this.#options;
+    const { code, token, doesHomework } = this.#options;
     for (const { assignment, ...rest } of this.#class?.homework ?? []) {
       if (!('task' in rest) || rest.task.kind !== 'questions' || doesHomework?.(assignment) === false) continue;
       const send = async (command: QuizCommand): Promise<void> => {
-        if (!this.#homework.has(assignment)) await this.#ask('beginWorksheet', { code, assignment, name, token });
+        if (!this.#homework.has(assignment)) await this.#ask('beginWorksheet', { code, assignment, token });
         const answer = await this.#ask('worksheet', { code, assignment, token, command });
         const isWaiting = !answer.ok && answer.code === 'too-fast' && this.#homework.has(assignment);
         const quiz = answer.ok ? answer.worksheet.quiz : null;

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { JOINING_RULES } from '../class/base/people.ts';
 import { calendarDay, checkDay } from '../class/base/calendar-day.ts';
 import { homeworkSchemas, homeworkTitleSchema } from '../class/homework/schemas.ts';
 import { materialSchema } from '../class/material/schema.ts';
@@ -172,7 +173,8 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       seen: v.exactOptional(v.nullable(moment)),
     }),
     v.strictObject({ type: v.literal('count-column'), column: columnIdSchema, on: v.boolean() }),
-    v.strictObject({ type: v.picklist(['lock', 'require-links']), on: v.boolean() }),
+    v.strictObject({ type: v.literal('lock'), on: v.boolean() }),
+    v.strictObject({ type: v.literal('set-joining'), joining: v.picklist(JOINING_RULES) }),
     v.strictObject({ type: v.literal('hold-nights'), on: v.boolean(), room: v.exactOptional(code) }),
     v.strictObject({ type: v.literal('deal-with'), student, game: v.exactOptional(gamePoint) }),
     v.strictObject({

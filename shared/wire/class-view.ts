@@ -1,8 +1,8 @@
 /** A class as its instructor or a student sees it. Like a room's view, it contains only the fields listed here. */
-import type { FlaggedCell } from '../class/marks/whose-work/conflicts.ts';
+import type { CourseEntrance } from '../class/lms/course.ts';
 import type { CountableActivity } from '../class/marks/activities.ts';
 import type { CountingStatus } from '../class/meetings/participation/counting.ts';
-import type { Person, RecordId, SeatPlace, Student } from '../class/base/people.ts';
+import type { JoiningRule, Person, RecordId, SeatPlace, Student } from '../class/base/people.ts';
 import type { Task, Worksheet } from '../class/homework/homework.ts';
 import type { QuizView } from '../class/evidence/quiz.ts';
 import type { TicketView } from '../class/meetings/ticket/ticket-view.ts';
@@ -36,6 +36,9 @@ export interface ClassCard {
   /** Missing until the class is named. */
   readonly name?: string;
   readonly locked: boolean;
+  readonly joining: JoiningRule;
+  /** The course that it is connected to. */
+  readonly course?: CourseEntrance;
   /** Missing for a real class. */
   readonly rehearsal?: RehearsalStatus;
   /** The open homework that is for everybody. Missing if there is none. */
@@ -141,15 +144,15 @@ export interface DeadlineView extends Pick<AssignmentHeading, 'until'> {
 /** Changes to it aren't pushed, so a page has to ask again. */
 export type AssignmentCard = AssignmentHeading &
   DeadlineView & {
-    /** The request's token is a student's, or opens their worksheet or attempt. `open` and `until` are then their own. */
+    /** The request's token is a student's. `open` and `until` are then their own. */
     readonly yours?: true;
-    /** The student whose personal link or class token came with the request. */
     readonly name?: string;
-    /** This device only typed a name that was in use. It may work even if the homework isn't `open`. */
-    readonly provisional?: true;
-    /** Only with proof: the student's try so far is an unknown device's, which one of their own would replace. */
-    readonly triedElsewhere?: true;
-    readonly linksOnly?: true;
+    /** As in the student's view of the class. */
+    readonly needsPin?: true;
+    /** They have a worksheet. */
+    readonly begun?: true;
+    /** Their last attempt at the assigned lesson. */
+    readonly attempt?: { readonly room: string; readonly isOver: boolean };
     /** It is closed, except to students with an extension. */
     readonly extended?: true;
     /** The student `name` is not among those to whom it is assigned. */
@@ -289,9 +292,11 @@ export interface DashboardView {
   readonly marching?: true;
   /** Those who have come to the current meeting. A student on two unpaired devices has two items with one `record`. */
   readonly students: readonly StudentOfClass[];
-  /** The cells with two tries, or with work in doubt, that nobody has looked at. */
-  readonly flagged?: readonly FlaggedCell[];
-  /** The unknown devices that are connected, and wait to be let into the locked class. */
+  /** How many entries the viewer's list of students who may be somebody else has. The `unclear` request returns them. */
+  readonly unclear?: number | undefined;
+  /** How many names were turned away in this sitting, because nobody may type a new one. */
+  readonly turnedAway?: number | undefined;
+  /** The students who joined while the class was locked, are connected, and wait to be let in. */
   readonly lockedOut?: readonly Pick<StudentOfClass, 'student' | 'name' | 'record' | 'key'>[];
   /** Codes, in order of opening. */
   readonly rooms: readonly string[];
@@ -333,21 +338,19 @@ export interface DashboardView {
   /** The roster as submitted. Empty if there is none. */
   readonly roster: readonly RosterEntry[];
   /**
-   * The `records` request returns the records, and `changes` differs whenever they may have changed. The counts are of
-   * requests for deletion, and of students who are not on the roster.
+   * The `records` request returns the records, and `changes` differs whenever they may have changed. `requests` counts
+   * the requests for deletion.
    */
-  readonly records: { readonly changes: number; readonly requests: number; readonly unlisted: number };
+  readonly records: { readonly changes: number; readonly requests: number };
   /** The course in an LMS that the class is connected to, and how many of its teachers wait for the owner. */
-  readonly course?: { readonly title: string; readonly teachers: number } | undefined;
+  readonly course?: (CourseEntrance & { readonly teachers: number }) | undefined;
   /** How many campus or LMS accounts wait to be matched. Missing if none do, and for an assistant. */
   readonly waitingAccounts?: number | undefined;
   /** Sorted by name. Missing if the class has none. */
   readonly sections?: readonly Section[];
   /** In order, so the last is the current one. Missing unless the class has several sections, or has met by section. */
   readonly sittings?: readonly SittingView[];
-  /** Homework needs a personal link. */
-  readonly linksOnly: boolean;
-  readonly rosterOnly: boolean;
+  readonly joining: JoiningRule;
   /** A passphrase was set, so a lost link can be recovered. */
   readonly recoverable: boolean;
   /** The server's LAN addresses, without scheme and port. Empty unless the instructor is at the server itself. */
@@ -359,11 +362,12 @@ export const HINT_NOTE_LENGTH = 200;
 
 export interface StudentView {
   readonly role: 'student';
-  /** This device has proof, and so is shown everything in the student's record. */
-  readonly proven?: true;
-  /** Another device was using this name, so this one is unknown. */
-  readonly provisional?: true;
-  /** It came while the class was locked, so it gets homework but no seat. */
+  /** They have come by their link or account, and so are shown notes and uploaded marks. */
+  readonly verified?: true;
+  readonly hasPin?: true;
+  /** They have no PIN, although this browser didn't come by link or account. The page asks them to choose one. */
+  readonly needsPin?: true;
+  /** They joined while the class was locked, so they get homework but no seat. */
   readonly lockedOut?: true;
   readonly code: string;
   /** Missing until the class is named. */
@@ -410,8 +414,8 @@ export interface StudentView {
   /** The exit ticket, during its step. */
   readonly quiz: QuizView | null;
   readonly homework: readonly OpenHomework[];
-  /** This student's marks in the current meeting. `withheld`: the instructor has replaced them, and this device has no proof. */
-  readonly marks: DiagnosedMarks & { readonly meeting: number; readonly withheld?: true };
+  /** This student's marks in the current meeting. */
+  readonly marks: DiagnosedMarks & { readonly meeting: number };
   /** By meeting: how often an answer key has been corrected. */
   readonly corrections: Readonly<Record<number, number>>;
   /** The answer to `ownTerm` may have changed whenever this, `marks`, `corrections` or `homework` has. */

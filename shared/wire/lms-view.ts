@@ -5,6 +5,8 @@ import type { RosterEntry } from '../class/people/roster/roster.ts';
 export interface LaunchView {
   /** Shows for an hour who has come, and from which course. */
   readonly proof: string;
+  /** The same in every launch by this account. */
+  readonly person: string;
   readonly role: 'student' | 'teacher';
   readonly name: string;
   /** The course's title. */

@@ -9,10 +9,6 @@ export type WireRefusal =
   | 'bad-request'
   /** The claim was answered or replaced, or has expired. */
   | 'claim-over'
-  /** The token that was sent with the code for adding a device is already another student's. */
-  | 'other-student'
-  /** The name has as many devices as it may have, and all of them have work. */
-  | 'too-many-devices'
   | 'unknown-request'
   /** The request has no acknowledgement callback. */
   | 'no-answer'
@@ -90,8 +86,28 @@ export type WireRefusal =
   | 'both-listed'
   /** The personal link is incomplete, or was replaced or deleted. */
   | 'bad-personal-link'
-  /** The instructor requires personal links. */
-  | 'link-required'
+  /** Nobody has used this `name`: send a `newPin`. */
+  | 'choose-pin'
+  /** The student with this `name` has a PIN: send it. */
+  | 'enter-pin'
+  | 'wrong-pin'
+  /** This name has had too many wrong PINs. It takes another in `minutes`. */
+  | 'too-many-pins'
+  /** The student with this `name` has no PIN, so they need a browser that is signed in, their link or their account. */
+  | 'no-pin'
+  /** A PIN has `least` to `most` digits. */
+  | 'bad-pin'
+  | 'common-pin'
+  /** Nobody may join under a new name. */
+  | 'names-closed'
+  /** The student hasn't begun this worksheet, or has to begin it again. */
+  | 'no-worksheet'
+  /** Both students have a try in a column, and the merge doesn't say which counts. */
+  | 'two-tries'
+  /** The list of students who may be somebody else concerns a column that would be sent. */
+  | 'unclear-students'
+  /** The address isn't a web address, or it holds a session key. */
+  | 'bad-address'
   | 'no-sign-in'
   | 'provider-down'
   /** The server's settings or the provider's are wrong. The server's log says how. */

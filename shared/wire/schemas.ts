@@ -22,10 +22,10 @@ import {
   reasonText,
   record,
   recordCommand,
-  returning,
   rosterSchema,
   student,
   studentKey,
+  unclearCommand,
   uploadCommand,
 } from './student-schemas.ts';
 import { REACTIONS } from '../engine/room/events.ts';
@@ -158,19 +158,8 @@ const secretWords = v.pipe(v.string(), v.minLength(1), v.maxLength(200));
 const sessions = v.pipe(v.array(sessionIdSchema), v.minLength(1), v.maxLength(SESSIONS_AT_ONCE));
 
 const claim = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
-const pin = v.pipe(v.string(), v.regex(/^\d{8}$/));
-
-/** Says who does homework: a name, or in `as` a personal link or a student's token. */
-const WORKER = {
-  code,
-  assignment: number,
-  token,
-  name: v.exactOptional(rawName),
-  as: v.exactOptional(token),
-  identifier,
-  namesake,
-  returning,
-};
+/** As it was typed. `tidyPin` reads it. */
+const pin = v.pipe(v.string(), v.maxLength(100));
 
 /** The request to fork a game: its record up to the moment from which the new game continues. */
 export const FORK_REQUEST = v.strictObject({
@@ -210,6 +199,13 @@ const teamCommand = v.pipe(
 
 /** A flow or a proof of campus sign-in, which only the server can read. */
 const sealed = v.pipe(v.string(), v.maxLength(32_000));
+
+/** What vouches for a student: the secret of their personal link, or the proof of a campus sign-in or of a launch. */
+const voucher = v.variant('kind', [
+  v.strictObject({ kind: v.literal('link'), secret: token }),
+  v.strictObject({ kind: v.picklist(['account', 'launch']), secret: sealed }),
+]);
+
 const account = v.pipe(v.string(), v.regex(/^[\w-]{43}$/));
 
 const waitingCommand = v.variant('type', [
@@ -225,6 +221,8 @@ const courseCommand = v.variant('type', [
   /** Connects the course of this launch, and ties its teacher's account to the owner. */
   v.strictObject({ type: v.literal('connect'), proof: sealed }),
   v.strictObject({ type: v.literal('disconnect') }),
+  /** The address at which students find the class in the course. Null removes it. */
+  v.strictObject({ type: v.literal('set-address'), address: v.nullable(v.pipe(v.string(), v.maxLength(2000))) }),
   /** `as`: a role for a new colleague, or the member of the team whom the teacher is. */
   v.strictObject({
     type: v.literal('approve'),
@@ -281,19 +279,27 @@ export function requestSchemas(protocols: BaseProtocols) {
       /** Without this, a proof that has expired starts a class that isn't tied. */
       mustTie: v.exactOptional(v.boolean()),
     }),
-    /** Makes this token a device of the student with this name. One token serves for both the class and its rooms. */
-    attend: v.strictObject({ code, name: rawName, token, identifier, namesake, returning }),
-    /** These five take a student's own token. A pin works for one device, and replaces the sender's last pin. */
-    offerPin: v.strictObject({ code, token }),
-    pinStatus: v.strictObject({ code, token, pin }),
-    /** Gives `token` all that the pin's device has. With a `name`, wrong tries count against only that student's pin. */
-    pair: v.strictObject({ code, token, pin, name: v.exactOptional(rawName) }),
-    /** Says that a `provisional` device belongs to another student with the same name. */
-    namesake: v.strictObject({ code, token }),
-    /** Says that the device has given up its name. It is deleted if it has done nothing. */
+    /**
+     * Signs the browser with this token in under a name. The token then serves for the class, its rooms and its homework. Sent
+     * without a PIN, it is refused with `choose-pin` or `enter-pin`, which ask for `newPin` and `pin`. `namesake`: the sender is
+     * a separate student with this name. `fromHome`: they have come for homework, and aren't present until they enter the class.
+     */
+    attend: v.strictObject({
+      code,
+      token,
+      name: rawName,
+      identifier,
+      namesake,
+      pin: v.exactOptional(pin),
+      newPin: v.exactOptional(pin),
+      fromHome: v.exactOptional(v.boolean()),
+    }),
+    /** Signs out the student's other browsers, except those that came by link or account. */
+    setPin: v.strictObject({ code, token, pin }),
+    /** Says that the browser has joined under the wrong name. Its student is deleted if they have done nothing. */
     dropName: v.strictObject({ code, token }),
-    /** Asks a room's host for admission. In a class, it is the same as `attend` with `returning`. */
-    claim: v.strictObject({ code, name: rawName, token, again: v.boolean(), identifier }),
+    /** Asks a room's host for admission. */
+    claim: v.strictObject({ code, name: rawName, token, again: v.boolean() }),
     /** `room`: the code of a room that belongs to no class. */
     answerClaim: v.strictObject({ claim, admit: v.boolean(), room: code }),
     /**
@@ -348,7 +354,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     passphrase: v.strictObject({ passphrase: secretWords }),
     /** With the right passphrase, this token becomes one of the instructor's tokens. */
     recover: v.strictObject({ code, passphrase: secretWords, token }),
-    /** Ends a token that `recover` has added. Any other token stays as it is. */
+    /** Signs out a student's browser, or a teacher's that `recover` or a launch let in. Any other token stays as it is. */
     revokeToken: v.strictObject({ code, token }),
     /** A null name deletes the name in the class and in all its rooms. `key` links to that roster entry. */
     nameStudent: v.strictObject({
@@ -359,26 +365,30 @@ export function requestSchemas(protocols: BaseProtocols) {
     roster: rosterSchema,
     /** Carries out the command, if there is one, and returns every student's record. */
     records: v.strictObject({ command: v.exactOptional(recordCommand) }),
+    /** Carries out the command, if there is one, and returns the students who may be somebody else. */
+    unclear: v.strictObject({ command: v.exactOptional(unclearCommand) }),
+    /** The columns in which a merge of these students would have to choose a try. */
+    mergeTries: v.strictObject({ from: record, into: record }),
     /** Who has changed a cell of the gradebook, and when. */
     markHistory: v.strictObject({ record, column: columnIdSchema }),
     meeting: v.strictObject({ meeting: meetingKeySchema }),
     links: v.strictObject({}),
-    /** With `preview`, it only says whose link this is. */
+    /** Signs the browser with this token in as the student for whom `by` vouches, and verifies that student. */
     signIn: v.strictObject({
       code,
-      link: token,
+      token,
+      by: voucher,
+      /** Only says who that student is. */
       preview: v.exactOptional(v.literal(true)),
-      /** Whether the work that typed names have done is the sender's. */
+      /** Whether the work that was done under their name is theirs. */
       mine: v.exactOptional(v.boolean()),
-      /** The token that the sender's device has had so far. */
-      token: v.exactOptional(token),
+      /** The account is already waiting for the instructor. */
+      again: v.exactOptional(v.boolean()),
     }),
     /** Begins campus sign-in, which returns to the URL `to`. With `fresh`, the provider makes the user log in again. */
     beginSignIn: v.strictObject({ to: v.pipe(v.string(), v.maxLength(2000)), fresh: v.exactOptional(v.boolean()) }),
     /** `response`: the query with which the provider sent the browser back. */
     finishSignIn: v.strictObject({ flow: sealed, response: v.pipe(v.string(), v.maxLength(16_000)) }),
-    /** Returns the personal link of a student's account. `again`: the sender is already waiting for the instructor. */
-    accountLink: v.strictObject({ code, proof: sealed, again: v.exactOptional(v.boolean()) }),
     /** The classes that an account is tied to as a member of the teaching team. */
     accountClasses: v.strictObject({ proof: sealed }),
     /** Ties the account in `proof`, if there is one, to the sender's link, and returns all accounts that are tied to it. */
@@ -394,7 +404,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     }),
     /** `state` and `idToken` are what the LMS has posted. */
     finishLaunch: v.strictObject({ flow: token, state: hint, idToken: sealed }),
-    /** `again`: the sender is already waiting. `token`: the one that a teacher's browser has for this class. */
+    /** For a teacher's launch. `again`: the sender is already waiting. `token`: the one that their browser has for this class. */
     enterCourse: v.strictObject({
       code,
       proof: sealed,
@@ -440,8 +450,8 @@ export function requestSchemas(protocols: BaseProtocols) {
     studentWork: v.strictObject({ record, scope: v.exactOptional(scope) }),
     /** The attempts behind one student's marks. Students may ask only for their own. */
     evidence: v.strictObject({ scope, who: v.union([student, person, record]) }),
-    /** The same for a finished attempt at an assigned lesson. `code` is the class's, and `token` the attempt's. */
-    attemptEvidence: v.strictObject({ code, token }),
+    /** The same for the student's finished attempt at an assigned lesson, in this room. */
+    attemptEvidence: v.strictObject({ code, token, room: code }),
     gradebook: v.strictObject({}),
     /** The progress sheets that an earlier release stored. */
     sheets: v.strictObject({}),
@@ -455,14 +465,16 @@ export function requestSchemas(protocols: BaseProtocols) {
     material: v.strictObject({ part: wholeNumber }),
     /** Describes an assignment to anyone who has its link. */
     assignment: v.strictObject({ code, assignment: number, as: v.exactOptional(token) }),
-    /** Begins an attempt at an assignment, or at a lesson on a `worksheet`, and joins its room. */
+    /** Resumes the student's unfinished attempt at an assignment, or at this `lesson` of their worksheet, or else begins one. */
     attempt: v.strictObject({
-      ...WORKER,
+      code,
+      assignment: number,
+      token,
       role: v.union([v.literal('red'), seat]),
-      worksheet: v.exactOptional(v.strictObject({ token, lesson: lessonId })),
+      lesson: v.exactOptional(lessonId),
     }),
-    /** Begins this person's worksheet at an assignment of questions or puzzles, or continues it. The token then opens it. */
-    beginWorksheet: v.strictObject(WORKER),
+    /** Begins the student's worksheet at an assignment of questions or puzzles, unless they have one. */
+    beginWorksheet: v.strictObject({ code, assignment: number, token }),
     /** Carries out the command, if there is one, and returns the worksheet. A command that is sent twice has one effect. */
     worksheet: v.strictObject({
       code,

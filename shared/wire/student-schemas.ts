@@ -4,6 +4,7 @@ import { HIGHEST_BONUS, HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '../class/ev
 import { REASON_LIMITS, reasonLength, tidyReason } from '../class/meetings/discussion/reason.ts';
 import { LONGEST_NOTE } from '../class/people/records/adjustments.ts';
 import type { RecordCommand } from '../class/people/records/records.ts';
+import type { UnclearCommand } from '../class/marks/whose-work/unclear-students.ts';
 import type { RosterCorrection, RosterEntry } from '../class/people/roster/roster.ts';
 import type { UploadCommand } from '../class/marks/uploaded-marks.ts';
 import { checkFields, firstRepeat, number } from '../engine/game/schemas.ts';
@@ -24,8 +25,6 @@ export const moment = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(
 
 /** True: the sender is not the person who already has this name, and joins under a numbered name. */
 export const namesake = v.exactOptional(v.boolean());
-/** False: a name that is in use is refused, so that the sender can be asked whether it is theirs. */
-export const returning = v.exactOptional(v.boolean());
 /** Says which of the roster's namesakes the sender is: an id, e-mail address or username. Null: the sender has none. */
 export const identifier = v.exactOptional(v.nullable(rawName));
 
@@ -166,24 +165,37 @@ const activity = v.custom<Activity>((id) => typeof id === 'string' && /^[a-z-]{1
 
 const pseudonym = v.union([student, person]);
 
+const merge = v.strictObject({
+  type: v.literal('merge'),
+  from: record,
+  into: record,
+  counts: v.exactOptional(
+    v.pipe(v.array(v.strictObject({ column: columnIdSchema, who: pseudonym })), v.maxLength(200)),
+  ),
+});
+
+export const unclearCommand: v.GenericSchema<unknown, UnclearCommand> = v.variant('type', [
+  merge,
+  v.strictObject({ type: v.literal('keep-apart'), record }),
+  v.strictObject({
+    type: v.picklist(['merge-all', 'keep-all-apart']),
+    records: v.pipe(v.array(record), v.maxLength(3 * MAX_NAMES)),
+  }),
+]);
+
 export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant('type', [
-  v.strictObject({ type: v.literal('merge'), from: record, into: record }),
+  merge,
   v.strictObject({ type: v.picklist(['unmerge', 'delete', 'keep', 'restored', 'replace-link']), record }),
-  v.strictObject({ type: v.picklist(['split', 'approve']), who: pseudonym }),
-  /** Lets these devices take part in a locked class. They get no proof. */
+  /** Gives a seat to these students, who joined while the class was locked. */
   v.strictObject({ type: v.literal('let-in'), students: v.pipe(v.array(student), v.maxLength(MAX_NAMES)) }),
-  /** Clears a cell's flag, and with `counts` chooses its try. `seen` must list all the cell's entries. */
+  /** Chooses the try that counts in a cell. `seen` must list all the cell's entries. */
   v.strictObject({
     type: v.literal('settle'),
     record,
     column: columnIdSchema,
     seen: v.pipe(v.array(pseudonym), v.maxLength(MAX_NAMES)),
-    counts: v.exactOptional(pseudonym),
+    counts: pseudonym,
   }),
-  /** The device becomes an unknown one of the student `to`, or else a new student. Its tries so far displace none. */
-  v.strictObject({ type: v.literal('move-work'), record, who: pseudonym, to: v.exactOptional(record) }),
-  /** Neither this nor `move-work` takes the only device of a student who isn't on the roster. */
-  v.strictObject({ type: v.literal('discard-work'), record, who: pseudonym }),
   v.strictObject({ type: v.literal('restart'), record, assignment: number }),
   v.strictObject({ type: v.literal('excuse'), record, meeting: number, activity, on: v.boolean() }),
   /** Changes only the given fields, so it is refused only if a colleague has changed one of those. */

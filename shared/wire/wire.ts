@@ -9,14 +9,15 @@ import type { ViewEvent } from '../engine/game/redact.ts';
 import type { Verdict } from '../engine/game/verdict.ts';
 import type { Seat } from '../engine/game/seats.ts';
 import type { BlockedMove } from '../class/marks/games/blocked-moves.ts';
-import type { Gradebook } from '../class/marks/gradebook.ts';
+import type { Conflict, Gradebook } from '../class/marks/gradebook.ts';
 import type { RecordId, Student } from '../class/base/people.ts';
 import type { WaitingAccountView } from '../class/people/records/accounts.ts';
 import type { RecordView } from '../class/people/records/records.ts';
 import type { WaitingTeacher } from '../class/lms/course.ts';
 import type { RosterEntry } from '../class/people/roster/roster.ts';
 import type { GradesPreview, LaunchView, SendingView } from './lms-view.ts';
-import type { PinStatus } from '../class/people/types.ts';
+import type { TypedWork } from '../class/people/sign-in/verification.ts';
+import type { UnclearList } from '../class/marks/whose-work/unclear-students.ts';
 import type { RuleBreak, StudentActivity } from '../class/marks/games/activity-by-person.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { HomeworkDraft } from '../class/homework/homework.ts';
@@ -29,15 +30,7 @@ import type { AskedQuestion, TicketGrid } from '../class/meetings/ticket/ticket-
 import type { WorksheetView } from '../class/homework/worksheets.ts';
 import type { Member } from '../engine/room/events.ts';
 import type { Refused, WireRefusal } from './refusal.ts';
-import type {
-  AssignmentCard,
-  AttemptView,
-  ClassCard,
-  OpenHomework,
-  ClassView,
-  DeadlineView,
-  WorksheetResult,
-} from './class-view.ts';
+import type { AssignmentCard, AttemptView, ClassCard, ClassView, DeadlineView, WorksheetResult } from './class-view.ts';
 import type { FollowerCounts, FollowersFrame, DebriefCursor, DebriefFrame } from './debrief.ts';
 import type { MarksView, OwnStandingsView, StudentMarksView, StudentWorkView, TrendView } from './marks-view.ts';
 import type { RoomCard, RoomView } from './room-view.ts';
@@ -61,19 +54,6 @@ export const WIRE_VERSION = 12;
 export const OLDEST_WIRE_VERSION = 12;
 /** The default limit on the size of one message. */
 export const MESSAGE_BYTES = 192 * 1024;
-
-interface Provisional {
-  /** Another device was using this name, so this one is unknown. */
-  readonly provisional?: true;
-}
-
-/** What was done under a typed name, which the owner of a personal link is asked about. */
-export interface TypedWork {
-  readonly name: string | null;
-  /** The numbers of the meetings that it attended, and the titles of the homework that it began. */
-  readonly meetings: readonly number[];
-  readonly homework: readonly Pick<OpenHomework, 'assignment' | 'title'>[];
-}
 
 /** The pause between a client's answer to one ping and the server's next. */
 export const PING_MS = 2500;
@@ -122,6 +102,17 @@ interface Joined {
   readonly name?: string;
 }
 
+/** `waits`: the instructor has yet to match the account to a student. */
+export type SignInView =
+  | { readonly waits: true }
+  | {
+      readonly name: string;
+      /** The token is signed in as this student, by a link or an account. */
+      readonly in: boolean;
+      /** Present until the sender has said whether this work is theirs. */
+      readonly typed?: TypedWork;
+    };
+
 /** A class that an instructor's campus account opens. */
 export interface AccountClass {
   readonly code: string;
@@ -148,17 +139,12 @@ interface Data {
   readonly ending: PendingEnding;
   /** `tied`: the account of the request's `proof` now opens the class. */
   readonly openClass: { readonly code: string; readonly token: string; readonly tied?: true };
-  readonly attend: Joined & Provisional;
-  /** A code with which another device becomes this student's, and the seconds for which it is valid. */
-  readonly offerPin: { readonly pin: string; readonly seconds: number; readonly name?: string };
-  readonly pinStatus: { readonly status: PinStatus };
-  readonly pair: Joined;
-  /** `flagged`: the device has handed in work, which stays under the name. */
-  readonly namesake: { readonly flagged?: true };
-  /** `dropped`: the device had done nothing, and its token is no longer valid. */
+  readonly attend: Joined;
+  readonly setPin: object;
+  /** `dropped`: the student had done nothing, and the token is no longer valid. */
   readonly dropName: { readonly dropped?: true };
-  /** `in`: the token is now valid for this student in the class. */
-  readonly claim: Provisional & { readonly in: boolean };
+  /** `in`: the token is now a member's. */
+  readonly claim: { readonly in: boolean };
   readonly answerClaim: object;
   readonly enterClass: { readonly class: ClassView; readonly led?: DebriefCursor };
   readonly teach: object;
@@ -180,12 +166,13 @@ interface Data {
     readonly remembered?: readonly PersonDigests[];
   };
   readonly records: { readonly records: readonly RecordView[] };
+  readonly unclear: UnclearList;
+  readonly mergeTries: { readonly tries: Readonly<Record<ColumnId, Conflict>> };
   readonly uploads: { readonly column: ColumnId };
   readonly markHistory: { readonly changes: readonly MarkChange[] };
   readonly meeting: { readonly meeting: MeetingView };
   readonly links: { readonly links: readonly { readonly record: RecordId; readonly link: string }[] };
-  /** A preview has the student's `name`, and `in`: whether the link is their token already. */
-  readonly signIn: Joined & { readonly in?: boolean; readonly typed?: TypedWork };
+  readonly signIn: SignInView;
   /** The browser keeps `flow`, and goes to `url`. */
   readonly beginSignIn: { readonly url: string; readonly flow: string };
   /** `proof` shows for an hour who has signed in, and `label` names that account. `signOut` is the provider's page. */
@@ -195,15 +182,13 @@ interface Data {
     readonly label: string;
     readonly signOut?: string;
   };
-  /** Null while the account waits for the instructor. */
-  readonly accountLink: { readonly link: string | null };
   readonly accountClasses: { readonly classes: readonly AccountClass[] };
   readonly tieAccount: { readonly labels: readonly string[] };
   readonly waitingAccounts: { readonly accounts: readonly WaitingAccountView[] };
   /** The browser keeps `flow`, and goes to `url`. */
   readonly beginLaunch: { readonly url: string; readonly flow: string };
   readonly finishLaunch: LaunchView;
-  /** A student's personal link, or a teacher's token. Null while the account waits. */
+  /** The teacher's token. Null while the account waits. */
   readonly enterCourse: { readonly token: string | null };
   readonly course: { readonly teachers: readonly WaitingTeacher[] };
   readonly courseRoster: { readonly students: readonly RosterEntry[] };
@@ -247,11 +232,10 @@ interface Data {
   /** Parts belong together if they have the same `digest`. */
   readonly material: { readonly material: Material; readonly parts: number; readonly digest: string };
   readonly assignment: { readonly assignment: AssignmentCard };
-  /** `code` and `token` are for the attempt's room. */
-  readonly attempt: Joined & Provisional & { readonly number: number };
-  readonly beginWorksheet: Joined & Provisional;
-  /** `withheld`: the instructor has replaced its mark, so the number of right answers is left out. */
-  readonly worksheet: { readonly worksheet: WorksheetView; readonly deadline: DeadlineView; readonly withheld?: true };
+  /** `code` is that of the attempt's room, which the request's token enters. */
+  readonly attempt: { readonly code: string; readonly token: string; readonly number: number };
+  readonly beginWorksheet: object;
+  readonly worksheet: { readonly worksheet: WorksheetView; readonly deadline: DeadlineView };
   /** The key comes only with this response, because the projector shows the dashboard's view. */
   readonly discussion: {
     readonly notes: DiscussionNotes | null;

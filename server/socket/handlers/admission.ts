@@ -1,8 +1,7 @@
 /**
  * Handlers for admission that another person grants: to recover a membership after a lost token, or to enter a room.
- * Before admission, they reveal only whether a name is in use. `join` and `attend` reveal that too.
+ * Before admission, they reveal only whether a name is in use. `join` reveals that too.
  */
-import { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
 import { inRoom } from '#shared/host/requests/room-requests.ts';
 import type { Room } from '#shared/host/room/room.ts';
@@ -12,21 +11,12 @@ import type { Answer } from '#shared/wire/wire.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { findRoom } from './join.ts';
-import { attend } from './class/people/devices.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 
 export const ADMISSION_HANDLERS = {
-  claim: async (caller, { code, token, ...rest }) => {
-    const { deps, throttle } = caller;
-    const find = async () => (await deps.classes.find(code)) ?? findRoom(code, deps);
-    const found = await throttle.lookUp<Classroom | Room>(code, find, refused('unknown-room', { code }));
-    if ('ok' in found) return found;
-    const { again, ...said } = rest;
-    if (!(found instanceof Classroom)) return claimInRoom(found, said.name, hashToken(token), again);
-    if (found.state.rehearsal === 'ended') return refused('rehearsal-ended');
-    // In a class, nobody waits to get in. The device is unknown instead.
-    const answer = await attend(found, { ...said, returning: true }, token, caller);
-    return answer.ok ? { ok: true, in: true, ...(answer.provisional && { provisional: true }) } : answer;
+  claim: async ({ deps, throttle }, { code, token, name, again }) => {
+    const room = await throttle.lookUp(code, () => findRoom(code, deps), refused('unknown-room', { code }));
+    return 'ok' in room ? room : claimInRoom(room, name, hashToken(token), again);
   },
 
   answerClaim: inRoom(({ room, subscriber }, payload: Requests['answerClaim']) =>

@@ -9,7 +9,7 @@ import { GRADES_HANDLERS } from './class/lms/grades.ts';
 import { MARKS_HANDLERS } from './class/marks.ts';
 import { MATERIAL_HANDLERS } from './class/material.ts';
 import { MEETINGS_HANDLERS } from './class/meetings.ts';
-import { DEVICE_HANDLERS } from './class/people/devices.ts';
+import { BROWSER_HANDLERS } from './class/people/browsers.ts';
 import { RECORD_HANDLERS } from './class/people/records.ts';
 import { SIGN_IN_HANDLERS } from './class/people/sign-in.ts';
 import { TEAM_HANDLERS } from './class/people/team.ts';
@@ -23,7 +23,7 @@ export const HANDLERS: Handlers = {
   ...ROOM_HANDLERS,
   ...ADMISSION_HANDLERS,
   ...DEBRIEF_HANDLERS,
-  ...DEVICE_HANDLERS,
+  ...BROWSER_HANDLERS,
   ...RECORD_HANDLERS,
   ...SIGN_IN_HANDLERS,
   ...TEAM_HANDLERS,

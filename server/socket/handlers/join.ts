@@ -87,5 +87,7 @@ async function classCard(
   const homework = publicHomework(state, classroom.now());
   const expectsStudents = state.agenda.since === null ? !isInRecess(state) : isMeetingOn(state, classroom.now());
   const offer = homework.length > 0 && { homework, ...(expectsStudents && { expectsStudents }) };
-  return { class: { code, locked, ...(name && { name }), ...(rehearsal && { rehearsal }), ...offer }, home: code };
+  const { entrance: course } = classroom.course;
+  const ways = { locked, joining: classroom.joining, ...(course && { course }) };
+  return { class: { code, ...ways, ...(name && { name }), ...(rehearsal && { rehearsal }), ...offer }, home: code };
 }

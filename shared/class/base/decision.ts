@@ -19,8 +19,8 @@ export interface DecisionContext {
   /** The codes of rooms that were opened for this command, as many as its `PreparedCommand` asked for. */
   readonly fresh: readonly string[];
   readonly playing: ReadonlySet<string>;
-  /** For `remove`: the pseudonyms of the homework that goes with this student. */
-  readonly peopleOf?: (student: Student) => readonly string[];
+  /** For `remove` and `dismiss`: all the pseudonyms of this student. */
+  readonly aliasesOf?: (student: Student) => readonly string[];
   /** For the commands that name a section. */
   readonly sections?: SectionLookup;
   /** Milliseconds since 1970. */
@@ -31,8 +31,6 @@ export type ClassRefusal =
   | 'class-locked'
   | 'rehearsal-ended'
   | 'class-full'
-  /** The code for adding a device is unknown, has expired, or has been used. */
-  | 'bad-pin'
   /** Somebody else has changed the same thing since the sender saw it. */
   | 'changed-meanwhile'
   | 'unknown-student'

@@ -13,8 +13,9 @@ export const isHomeworkPseudonym = (who: string): boolean => who.startsWith('p')
 /** `r1` for a record that the instructor made, or `rs1` and `rp1` for one that began with that pseudonym. */
 export type RecordId = string;
 
-/** How sure it is that a device is the student's whose name it uses. docs/instructors/students.md has the rule. */
-export type Trust = 'proof' | 'known' | 'unknown';
+/** Who may join under a new name. `no-pin` is anybody, and asks for no PIN. */
+export const JOINING_RULES = ['anybody', 'roster', 'nobody', 'no-pin'] as const;
+export type JoiningRule = (typeof JOINING_RULES)[number];
 
 /** How far the class had got when a student was first listed or seen. */
 export interface Joined {
@@ -63,7 +64,7 @@ export interface CampusUser {
 }
 
 export interface EnrolledStudent {
-  /** The hash of the student's token. */
+  /** What the class's rooms know the student by. It lets nobody in: a browser's token is looked up in the register. */
   readonly token: string;
   /** Null while the student waits. */
   readonly place: SeatPlace | null;

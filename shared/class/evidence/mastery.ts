@@ -4,7 +4,7 @@ import type { Evidence } from './evidence.ts';
 import type { QuizEntry } from '../base/questions.ts';
 import { DAY_MS } from '../base/calendar-day.ts';
 
-/** Bounds the log. The limit is per day, because anybody could use up a limit on the whole homework under a classmate's name. */
+/** Bounds the log. The limit is per day, so that nobody is kept from finishing. */
 const MAX_A_DAY = 100;
 
 /**
@@ -19,9 +19,23 @@ export interface Mastery {
   readonly runs: Readonly<Record<Concept, number>>;
 }
 
-export function masteryOf(concepts: readonly Concept[], inARow: number, answers: readonly Evidence[]): Mastery {
-  const runs = Object.fromEntries(concepts.map((concept) => [concept, 0]));
-  for (const { concept, right } of answers) if (concept !== null) runs[concept] = right ? (runs[concept] ?? 0) + 1 : 0;
+/** The runs that a merged student has brought from another worksheet. They replace this one's, which had `after` answers. */
+export interface CarriedRuns {
+  readonly after: number;
+  readonly runs: Mastery['runs'];
+}
+
+export function masteryOf(
+  concepts: readonly Concept[],
+  inARow: number,
+  answers: readonly Evidence[],
+  carried?: CarriedRuns,
+): Mastery {
+  const runs = Object.fromEntries(concepts.map((concept) => [concept, carried?.runs[concept] ?? 0]));
+  for (const { concept, right } of carried ? answers.slice(carried.after) : answers) {
+    // A question may have been open when a merge mastered its concept.
+    if (concept !== null && runs[concept] !== inARow) runs[concept] = right ? (runs[concept] ?? 0) + 1 : 0;
+  }
   return { inARow, runs };
 }
 

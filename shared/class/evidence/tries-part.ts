@@ -1,4 +1,4 @@
-/** When each try began, which decides whose work counts where a student has used several devices. */
+/** When each try began, which orders the tries of a student who has been merged. */
 import { mapped, withEntry, without } from '../base/collections.ts';
 import { scopeKey } from './evidence.ts';
 import type { EvidencePart, TriesDeclaration } from './types.ts';
@@ -6,9 +6,9 @@ import type { EvidencePart, TriesDeclaration } from './types.ts';
 export const triesPart: EvidencePart<TriesDeclaration> = {
   state: {},
   events: {
-    'try-begun'({ tries }, { scope, who, at, trust, record }) {
+    'try-begun'({ tries }, { type: _, scope, who, ...start }) {
       const key = scopeKey(scope);
-      return { tries: withEntry(tries, key, withEntry(tries?.get(key), who, { at, trust, record })) };
+      return { tries: withEntry(tries, key, withEntry(tries?.get(key), who, start)) };
     },
   },
   follows: {

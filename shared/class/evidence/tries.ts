@@ -1,13 +1,13 @@
-/** A try is one pseudonym's answers to work that can be done only once. docs/instructors/students.md says which try counts. */
+/** A try is one pseudonym's answers to work that can be done only once. Only a merge gives a student two. */
 import type { Scope } from '../base/activities.ts';
-import type { RecordId, Student, Trust } from '../base/people.ts';
+import type { RecordId } from '../base/people.ts';
 
 export interface TryStart {
   /** Milliseconds since 1970. It is only shown: the log's order says which try was first. */
   readonly at: number;
-  readonly trust: Trust;
-  /** The student under whose name it was made. Their record may have been merged since. */
-  readonly record: RecordId;
+  /** Only release 0.12.0 logged these: how well the device was known, and the student under whose name it worked. */
+  readonly trust?: 'proof' | 'known' | 'unknown';
+  readonly record?: RecordId;
 }
 
 export interface TryBegun extends TryStart {
@@ -15,10 +15,4 @@ export interface TryBegun extends TryStart {
   /** Its `meeting` is a number of the gradebook, because a ticket is one try in however many sittings. */
   readonly scope: Scope;
   readonly who: string;
-}
-
-/** The pseudonyms under which a student takes the exit ticket: that of the try which counts, and that of the one begun last. */
-export interface TicketHolder {
-  readonly counted: Student;
-  readonly latest: Student;
 }

@@ -1,20 +1,13 @@
 /** Students' work on homework: their attempts at its lessons, and the worksheets of its questions and puzzles. */
 import { mapped, withEntry, without, withoutEntry } from '../base/collections.ts';
+import { logAsEvent } from '../base/part.ts';
 import { done, refuse } from '../base/decision.ts';
 import type { Attempt, Worksheet } from './homework.ts';
 import { passLesson } from './worksheets.ts';
 import { assignmentIn } from './assignments.ts';
-import {
-  attemptByToken,
-  attemptRefusal,
-  attemptRoomsOf,
-  hasBegun,
-  worksheetByToken,
-  worksheetRefusal,
-  withAttempt,
-} from './attempts.ts';
+import { attemptRefusal, attemptRoomsOf, hasBegun, worksheetRefusal, withAttempt } from './attempts.ts';
 import { evolveEarlierWork } from './earlier-work.ts';
-import { noteOverdue } from './overdue-devices.ts';
+import { backInTime } from './overdue-work.ts';
 import type { HomeworkPart, AttemptsDeclaration, HomeworkState } from './types.ts';
 import { withoutEvidence } from '../evidence/portfolio.ts';
 
@@ -31,23 +24,11 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
   },
   internalCommands: {
     attempt(state, command) {
-      // A retry after a lost response carries the same token, and must not begin a second attempt.
-      if (attemptByToken(state, command.token) !== null) return done();
       const reason = attemptRefusal(state, command);
       if (reason !== null) return refuse(reason);
-      const { assignment, person, token, room, role, at, lesson, device, by } = command;
-      return done(...noteOverdue(state, command), {
-        type: 'attempted',
-        assignment,
-        person,
-        token,
-        room,
-        role,
-        at,
-        ...(lesson && { lesson }),
-        ...(device && { device }),
-        ...(by && { by }),
-      });
+      const { assignment, person, token, room, role, at, lesson } = command;
+      const attempted = { type: 'attempted', assignment, person, token, room, role, at } as const;
+      return done(...backInTime(state, assignment, person), { ...attempted, ...(lesson && { lesson }) });
     },
     score(state, { room, result }, { protocols }) {
       const attempt = state.attempts.get(room);
@@ -56,14 +37,13 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
       return isOpen ? done({ type: 'scored', room, result }, ...passLesson(protocols, state, attempt, result)) : done();
     },
     'begin-worksheet'(state, command) {
-      const { assignment: number, person, token, device, at, concepts, by } = command;
-      if (worksheetByToken(state, number, token) !== null) return done();
+      const { assignment, person, at, concepts } = command;
+      if (state.worksheets.get(assignment)?.has(person)) return done();
       const reason = worksheetRefusal(state, command);
       if (reason !== null) return refuse(reason);
-      const begun = { type: 'worksheet-begun', assignment: number, person, token, at } as const;
-      const fields = { ...(concepts && { concepts }), ...(device && { device }), ...(by && { by }) };
-      return done(...noteOverdue(state, command), { ...begun, ...fields });
+      return done({ type: 'worksheet-begun', assignment, person, at, ...(concepts && { concepts }) });
     },
+    'runs-carried': logAsEvent,
     'homework-restarted'(state, command) {
       if (assignmentIn(state, command.assignment) === null) return refuse('unknown-assignment');
       const people = command.people.filter((who) => hasBegun(state, command.assignment, who));
@@ -114,11 +94,15 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
         solved: [],
       };
       const sheet = state.worksheets.get(assignment)?.get(person) ?? blank;
-      const tokens = [...sheet.tokens, token].slice(-MAX_TOKENS);
+      const tokens = [...sheet.tokens, token ?? []].flat().slice(-MAX_TOKENS);
       return {
         ...withSheet(state, { ...(device && { device }), ...sheet, tokens }),
         earlierWork: evolveEarlierWork(state, event),
       };
+    },
+    'runs-carried'(state, { assignment, person, carried }) {
+      const sheet = state.worksheets.get(assignment)?.get(person);
+      return sheet ? withSheet(state, { ...sheet, carried }) : {};
     },
     solved(state, { assignment, person, puzzle }) {
       const sheet = state.worksheets.get(assignment)?.get(person);

@@ -14,7 +14,7 @@ import {
 } from './homework.ts';
 import type { Person } from '../base/people.ts';
 import type { HomeworkState } from './types.ts';
-import { acceptsWorkFromDevice } from './deadlines.ts';
+import { isOpenForStudent } from './deadlines.ts';
 import { assignmentIn } from './assignments.ts';
 
 export function hasBegun({ worksheets, attemptRooms }: HomeworkState, assignment: number, who: Person): boolean {
@@ -65,30 +65,36 @@ function findPeople(state: HomeworkState): ReadonlySet<Person> {
   return seen;
 }
 
-export function attemptByToken({ attempts }: HomeworkState, tokenHash: string): Attempt | null {
-  for (const attempt of attempts.values()) if (attempt.token === tokenHash) return attempt;
-  return null;
+/** This person's last attempt at an assigned lesson, or at this lesson of a worksheet. */
+export function lastAttempt(
+  { attemptRooms, attempts }: HomeworkState,
+  assignment: number,
+  who: Person,
+  lesson?: string,
+): Attempt | undefined {
+  const rooms = attemptRooms.get(assignment)?.get(who) ?? [];
+  return rooms.flatMap((room) => attempts.get(room) ?? []).findLast((attempt) => attempt.lesson === lesson);
 }
 
 export function attemptRefusal(
   state: HomeworkState,
-  { assignment: number, role, lesson, at, isExpected, ...terms }: AttemptStart,
+  { assignment: number, role, lesson, at, isExpected, extension, section }: AttemptStart,
 ): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | 'no-such-seat' | null {
   const assignment = assignmentIn(state, number);
   const seats = assignment && seatsAt(assignment, lesson);
   if (assignment === null || seats === null) return 'unknown-assignment';
-  if (!acceptsWorkFromDevice(assignment, at, terms)) return 'assignment-closed';
+  if (!isOpenForStudent(assignment, at, extension, section)) return 'assignment-closed';
   if (!seats.includes(role)) return 'no-such-seat';
   return !isExpected && attemptsAt(state, number).length >= MAX_ATTEMPTS ? 'attempts-used' : null;
 }
 
 export function worksheetRefusal(
   state: HomeworkState,
-  { assignment: number, person, at, isExpected, ...terms }: Omit<AttemptStart, 'role'>,
+  { assignment: number, person, at, isExpected, extension, section }: Omit<AttemptStart, 'role'>,
 ): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | null {
   const assignment = assignmentIn(state, number);
   if (assignment === null || !('task' in assignment)) return 'unknown-assignment';
-  if (!acceptsWorkFromDevice(assignment, at, terms)) return 'assignment-closed';
+  if (!isOpenForStudent(assignment, at, extension, section)) return 'assignment-closed';
   const sheets = state.worksheets.get(number);
   return !isExpected && !sheets?.has(person) && (sheets?.size ?? 0) >= MAX_ATTEMPTS ? 'attempts-used' : null;
 }
@@ -126,10 +132,6 @@ export function attemptToEvict(
 
 export function worksheetsAt({ worksheets }: HomeworkState, assignment: number): readonly Worksheet[] {
   return [...(worksheets.get(assignment)?.values() ?? [])];
-}
-
-export function worksheetByToken(state: HomeworkState, assignment: number, tokenHash: string): Worksheet | null {
-  return worksheetsAt(state, assignment).find(({ tokens }) => tokens.includes(tokenHash)) ?? null;
 }
 
 export function withAttempt(

@@ -8,7 +8,7 @@ import { masteryOf } from '../evidence/mastery.ts';
 import type { Person } from '../base/people.ts';
 import { assignmentIn } from './assignments.ts';
 import { givenSheets, practiceFor } from './assignees.ts';
-import { overdueFor, withoutOverdueWork } from './overdue-devices.ts';
+import { overdueFor, withoutOverdueWork } from './overdue-work.ts';
 import type { StudentRecord } from '../people/records/records.ts';
 import { worksheetScore } from './worksheet-score.ts';
 import type { HomeworkState } from './types.ts';
@@ -76,7 +76,7 @@ export function countedHomework(
   const solved = [...new Set(sheets.flatMap((one) => one.solved))];
   const { work, sheet } =
     isMastery && own
-      ? pooledMastery(task, own, people.map(workOf), conceptsToMaster(state, assignment, record, own))
+      ? pooledMastery(state, task, own, sheets, conceptsToMaster(state, assignment, record, own))
       : { work: workOf(who), sheet: own && { ...own, solved } };
   const score = task && sheet && worksheetScore(protocols, withOwn(work, sheet), task, sheet);
   const isFinished = score ? score.done >= score.size : hasFinished(who);
@@ -87,7 +87,7 @@ export function countedHomework(
 
 type Concepts = readonly Concept[] | undefined;
 
-/** Merged students may have been given different concepts. Those of an unknown device count only if the student has none. */
+/** Merged students may have been given different concepts. Those of a worksheet that wasn't given count only if there are none. */
 function conceptsToMaster(state: HomeworkState, assignment: number, record: StudentRecord, own: Worksheet): Concepts[] {
   const practice = practiceFor(state, assignment, record);
   const given = [
@@ -97,24 +97,49 @@ function conceptsToMaster(state: HomeworkState, assignment: number, record: Stud
   return given.length > 0 ? given : [own.concepts];
 }
 
-/** Takes each concept from the pseudonym with the longest run on it, for the choice of concepts of which the most are mastered. */
-function pooledMastery(task: Task, own: Worksheet, works: readonly Work[], choices: readonly Concepts[]) {
-  const inARow = requiredStreakOf(task) ?? 0;
-  // Such homework is shelved only once all its concepts are mastered.
-  const whole = works.find(({ shelved }) => shelved);
-  if (whole) return { work: whole, sheet: own };
-  const runOn = (concept: Concept, { evidence }: Work): number =>
-    masteryOf([concept], inARow, evidence).runs[concept] ?? 0;
-  const pooled = choices.map((concepts) => {
-    const best = contentsOf(ownTask(task, concepts)).concepts.map((concept) => {
-      const [work = NO_WORK] = works.toSorted((a, b) => runOn(concept, b) - runOn(concept, a));
-      return { concept, work, isMastered: runOn(concept, work) === inARow };
-    });
-    const evidence = works.flatMap((work) =>
-      work.evidence.filter(({ concept }) => best.some((one) => one.work === work && one.concept === concept)),
+export function workOnSheet(state: HomeworkState, { assignment, person }: Worksheet): Work {
+  return workIn(state.portfolio, { assignment }).get(person) ?? NO_WORK;
+}
+
+/** The one of these worksheets that has the longest run on a concept, and that run. */
+export function longestRun(state: HomeworkState, task: Task, sheets: readonly Worksheet[], concept: Concept) {
+  const runs = sheets.map((sheet) => {
+    const mastery = masteryOf(
+      [concept],
+      requiredStreakOf(task) ?? 0,
+      workOnSheet(state, sheet).evidence,
+      sheet.carried,
     );
-    const share = best.filter(({ isMastered }) => isMastered).length / best.length;
-    return { work: { ...NO_WORK, evidence }, sheet: { ...own, concepts }, share };
+    return { sheet, run: mastery.runs[concept] ?? 0 };
+  });
+  return runs.reduce((longest, one) => (one.run > longest.run ? one : longest));
+}
+
+/** Takes each concept from the pseudonym with the longest run on it, for the choice of concepts of which the most are mastered. */
+function pooledMastery(
+  state: HomeworkState,
+  task: Task,
+  own: Worksheet,
+  sheets: readonly Worksheet[],
+  choices: readonly Concepts[],
+): { readonly work: Work; readonly sheet: Worksheet } {
+  // Such homework is shelved only once all its concepts are mastered.
+  const whole = sheets.map((sheet) => workOnSheet(state, sheet)).find(({ shelved }) => shelved);
+  if (whole) return { work: whole, sheet: own };
+  const pooled = choices.map((concepts) => {
+    const best = contentsOf(ownTask(task, concepts)).concepts.map((concept) => ({
+      concept,
+      ...longestRun(state, task, sheets, concept),
+    }));
+    const evidence = sheets.flatMap((sheet) =>
+      workOnSheet(state, sheet).evidence.filter(({ concept }) =>
+        best.some((one) => one.sheet === sheet && one.concept === concept),
+      ),
+    );
+    const runs = Object.fromEntries(best.map(({ concept, run }) => [concept, run]));
+    const carried = { after: evidence.length, runs, from: {} };
+    const share = best.filter(({ run }) => run === requiredStreakOf(task)).length / best.length;
+    return { work: { ...NO_WORK, evidence }, sheet: { ...own, concepts, carried }, share };
   });
   return pooled.reduce((most, one) => (one.share > most.share ? one : most));
 }
@@ -144,16 +169,30 @@ export function leadingPerson(
   people: readonly Person[],
 ): Person | undefined {
   if (people.length < 2) return people[0];
-  const scope = { assignment };
-  const terms = assignmentIn(state, assignment);
-  const progress = (who: Person): number => {
-    const sheet = state.worksheets.get(assignment)?.get(who);
-    if (!sheet || !terms || !('task' in terms))
-      return participationOf(workIn(state.portfolio, scope).get(who) ?? NO_WORK).participation;
-    const { done, size } = worksheetScore(protocols, state, terms.task, sheet);
-    // Each mistake lengthens homework that goes on until it is mastered.
-    return requiredStreakOf(terms.task) === undefined ? done : done - size;
-  };
   const tries = people.filter((who) => hasHomeworkTry(state, assignment, who));
-  return countedTry(state, scope, record, tries, progress) ?? people.toSorted((a, b) => progress(b) - progress(a))[0];
+  const progress = (who: Person): number => homeworkProgress(protocols, state, assignment, who);
+  const rivals = people.filter((who) => !isCarriedOver(state, assignment, people, who));
+  return countedTry(state, { assignment }, record, tries) ?? rivals.toSorted((a, b) => progress(b) - progress(a))[0];
+}
+
+/** Whether another of these people's worksheets has taken over this one's runs as they stand. */
+export function isCarriedOver(
+  state: HomeworkState,
+  assignment: number,
+  people: readonly Person[],
+  who: Person,
+): boolean {
+  const { evidence } = workIn(state.portfolio, { assignment }).get(who) ?? NO_WORK;
+  return people.some((other) => state.worksheets.get(assignment)?.get(other)?.carried?.from[who] === evidence.length);
+}
+
+/** Orders pseudonyms by how far they have got. */
+export function homeworkProgress(protocols: Outlined, state: HomeworkState, assignment: number, who: Person): number {
+  const terms = assignmentIn(state, assignment);
+  const sheet = state.worksheets.get(assignment)?.get(who);
+  if (!sheet || !terms || !('task' in terms))
+    return participationOf(workIn(state.portfolio, { assignment }).get(who) ?? NO_WORK).participation;
+  const { done, size } = worksheetScore(protocols, state, terms.task, sheet);
+  // Each mistake lengthens homework that goes on until it is mastered.
+  return requiredStreakOf(terms.task) === undefined ? done : done - size;
 }

@@ -11,7 +11,7 @@ import { withChangeCounted } from '../evidence/portfolio.ts';
 import type { HomeworkPart, DeadlinesDeclaration } from './types.ts';
 import { isUnknownSection, withSectionRenamed } from '../people/sections.ts';
 import { refuse, done } from '../base/decision.ts';
-import { overdueAfter } from './overdue-devices.ts';
+import { overdueAfter } from './overdue-work.ts';
 import type { Person } from '../base/people.ts';
 import { withEntry, withoutEntry, mapped, without } from '../base/collections.ts';
 

@@ -1,5 +1,5 @@
 /** Until when a student may work on an assignment: the class's deadline, their section's, or their extension. */
-import type { AssignmentTerms, WorkTerms } from './homework.ts';
+import type { AssignmentTerms } from './homework.ts';
 import type { Section, SectionDeadline } from '../base/sections.ts';
 import type { HomeworkState } from './types.ts';
 import type { StudentRecord } from '../people/records/records.ts';
@@ -13,14 +13,6 @@ export function isOpenForStudent(
   section: Section | null = null,
 ): boolean {
   return now < extension || (terms.open && now < (deadlineFor(terms, section) ?? Infinity));
-}
-
-export function acceptsWorkFromDevice(
-  terms: AssignmentTerms,
-  now: number,
-  { extension, section, isProvisionalDevice }: WorkTerms,
-): boolean {
-  return isProvisionalDevice === true || isOpenForStudent(terms, now, extension, section);
 }
 
 export function isOpenForAnySection(

@@ -12,12 +12,13 @@ import type { InstructorQuestion, OwnQuestion, QuizCommand } from '../base/quest
 import type { Section, SectionDeadline } from '../base/sections.ts';
 import type { SolveCommand } from '../meetings/puzzles/puzzle-attempts.ts';
 import type { GeneratorField } from '../../learning/questions/question.ts';
+import type { CarriedRuns } from '../evidence/mastery.ts';
 import type { TryStart } from '../evidence/tries.ts';
 import type { Work } from '../evidence/evidence.ts';
 
 /** Each assignment keeps a lesson of up to 12 KiB, and the class is held in memory. Drafts count too. */
 export const MAX_ASSIGNMENTS = 40;
-/** Ten for each student of the largest class. A limit per name would let anybody use up another person's attempts. */
+/** Ten for each student of the largest class. */
 export const MAX_ATTEMPTS = 4000;
 export const STREAK_LIMITS = { least: 2, most: 5 };
 
@@ -146,20 +147,22 @@ export interface AssignmentTerms extends SchemeField, GeneratorField {
 export interface WorkTerms {
   readonly extension?: number | undefined;
   readonly section?: Section | null;
-  /** Their device isn't told of extensions, so its work is taken at any time. */
-  readonly isProvisionalDevice?: boolean;
 }
 
-export interface Attempt {
-  /** How well its device was known when it began, and under whose name. Missing if an earlier release began it. */
-  readonly by?: Starter;
-  /** The hash of the token of the device that began it. Missing if an earlier release did. */
+/** What releases 0.11.0 and 0.12.0 logged about the device that began a piece of homework. */
+export interface EarlierStart {
+  /** The hash of its token. */
   readonly device?: string;
+  /** `isChosen`: the assignment is for some students only, and the one under whose name it worked was among them. */
+  readonly by?: Omit<TryStart, 'at'> & { readonly isChosen?: true };
+}
+
+export interface Attempt extends EarlierStart {
   readonly assignment: number;
   readonly person: Person;
   /** The number of this attempt among the person's attempts, from 1. */
   readonly number: number;
-  /** The hash of the token for the attempt's room. */
+  /** What the attempt's room knows its player by. */
   readonly token: string;
   readonly room: string;
   readonly role: LessonRole;
@@ -175,14 +178,7 @@ export interface Attempt {
   readonly result: LessonResult | null;
 }
 
-export interface Starter extends Omit<TryStart, 'at'> {
-  /** The assignment is for some students only, and theirs was among them, perhaps through a merge that has been undone since. */
-  readonly isChosen?: true;
-}
-
 export interface AttemptStart extends WorkTerms {
-  readonly by?: Starter;
-  readonly device?: string | undefined;
   /** It is the first attempt of a student whom the class expects, which a full assignment still takes. */
   readonly isExpected?: boolean;
   readonly assignment: number;
@@ -192,29 +188,24 @@ export interface AttemptStart extends WorkTerms {
   readonly lesson?: string | undefined;
 }
 
-export interface Worksheet {
+export interface Worksheet extends EarlierStart {
   readonly assignment: number;
   readonly person: Person;
   /** When it was begun, in milliseconds since 1970. */
   readonly at: number;
   /** The concepts that were chosen for this person, if the assignment has `practice`. */
   readonly concepts?: readonly Concept[] | undefined;
-  /** As in an attempt. */
-  readonly by?: Starter;
-  /** Hashes of the tokens that open it. */
+  /** The hashes of the tokens that earlier releases issued for it. */
   readonly tokens: readonly string[];
-  /** The hash of the token of the first device that opened it. Missing if only an earlier release has. */
-  readonly device?: string;
+  /** `from`: the people whose runs were carried over, each with the number of their answers then. */
+  readonly carried?: CarriedRuns & { readonly from: Readonly<Record<Person, number>> };
   /** The ids of the puzzles, lessons and workshop tasks that the server has passed. */
   readonly solved: readonly string[];
 }
 
 export interface WorksheetStart {
-  readonly by?: Starter;
-  readonly device?: string;
   readonly assignment: number;
   readonly person: Person;
-  readonly token: string;
   readonly at: number;
   readonly concepts?: readonly Concept[] | undefined;
 }
@@ -230,7 +221,7 @@ export type WorksheetCommand = QuizCommand | SolveCommand | SubmitDesign;
 /** Checking a design takes a search, so the server does that before the class decides. */
 export type CheckedCommand = QuizCommand | SolveCommand | (SubmitDesign & { readonly passes: boolean });
 
-/** An unknown device went on with homework after its student's time was up. This is what it had done until then. */
+/** Under release 0.12.0, an unknown device went on with homework after its student's time was up. This is what it had done until then. */
 export interface Overdue {
   /** Milliseconds since 1970. All its work counts if the student gets an extension or a deadline beyond this. */
   readonly at: number;

@@ -17,7 +17,7 @@ import type {
   AttemptStart,
   WorksheetStart,
   WorkTerms,
-  Starter,
+  EarlierStart,
   Overdue,
 } from './homework.ts';
 import type { MeetingKey } from '../meetings/meeting.ts';
@@ -126,6 +126,14 @@ interface HomeworkRestarted {
   readonly people: readonly Person[];
 }
 
+/** A merged student goes on with this worksheet, and with each concept's longest run on any of theirs. */
+export interface RunsCarried {
+  readonly type: 'runs-carried';
+  readonly assignment: number;
+  readonly person: Person;
+  readonly carried: NonNullable<Worksheet['carried']>;
+}
+
 export interface AttemptsDeclaration {
   state: {
     /** By the code of the room that each is played in. */
@@ -148,20 +156,18 @@ export interface AttemptsDeclaration {
         readonly room: string;
       })
     | { readonly type: 'score'; readonly room: string; readonly result: LessonResult }
-    /** Begins a person's worksheet, or opens it in another browser. */
+    /** Does nothing if the person has a worksheet. */
     | (WorksheetStart &
         WorkTerms & {
           readonly type: 'begin-worksheet';
           /** The class expects this student, so a full assignment still takes them. */
           readonly isExpected?: boolean;
         })
+    | RunsCarried
     | HomeworkRestarted;
   events:
-    /** `token` is the SHA-256 of the token for this attempt's room. */
-    | {
+    | (EarlierStart & {
         readonly type: 'attempted';
-        readonly by?: Starter;
-        readonly device?: string;
         readonly lesson?: string;
         readonly assignment: number;
         readonly person: Person;
@@ -173,9 +179,11 @@ export interface AttemptsDeclaration {
         readonly scripted?: true;
         /** Only the assignment's first scripted attempt carries the lesson. */
         readonly script?: Lesson;
-      }
+      })
     | { readonly type: 'scored'; readonly room: string; readonly result: LessonResult }
-    | (WorksheetStart & { readonly type: 'worksheet-begun' })
+    /** Earlier releases logged it again, with another `token`, whenever the worksheet was opened. */
+    | (WorksheetStart & EarlierStart & { readonly type: 'worksheet-begun'; readonly token?: string })
+    | RunsCarried
     /** `puzzle` is the id of any item of the worksheet. */
     | { readonly type: 'solved'; readonly assignment: number; readonly person: Person; readonly puzzle: PuzzleId }
     | HomeworkRestarted;
@@ -201,7 +209,7 @@ export interface DeadlinesDeclaration {
         readonly section: Section;
         readonly until: number | null;
       }
-    /** Without `overdue`, the person works in time again, and all their work counts. */
+    /** Only release 0.12.0 logged `overdue`. Without it, the person works in time again, and all their work counts. */
     | { readonly type: 'overdue-set'; readonly assignment: number; readonly person: Person; readonly overdue?: Overdue }
     /** Only release 0.11.0 wrote this. It moved a deadline once, and `lapsed` has those that passed in a second outage. */
     | {

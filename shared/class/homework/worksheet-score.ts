@@ -51,9 +51,9 @@ export function scoreWithSums(
   };
 }
 
-export function masteryIn(task: Task, { evidence }: Work): Mastery | null {
+export function masteryIn(task: Task, { carried }: Worksheet, { evidence }: Work): Mastery | null {
   const inARow = requiredStreakOf(task);
-  return inARow === undefined ? null : masteryOf(contentsOf(task).concepts, inARow, evidence);
+  return inARow === undefined ? null : masteryOf(contentsOf(task).concepts, inARow, evidence, carried);
 }
 
 function questionScore(protocols: Outlined, state: HomeworkState, task: Task, sheet: Worksheet): SummedScore {
@@ -69,7 +69,7 @@ function questionScore(protocols: Outlined, state: HomeworkState, task: Task, sh
   const { graded } = questionSetMarks(protocols, work, size, schemed);
   const { answered: done, right } = graded;
   const scored = (sums: readonly MarkSum[]): SummedScore => ({ size, done, right, grade: resultOf(sums), sums });
-  const mastery = masteryIn(task, work);
+  const mastery = masteryIn(task, sheet, work);
   if (mastery !== null)
     return {
       ...scored([masterySum(masteredIn(mastery).length, concepts.length)]),

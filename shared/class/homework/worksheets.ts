@@ -20,11 +20,11 @@ import { workIn } from '../evidence/evidence.ts';
 import type { Student } from '../base/people.ts';
 import type { ClassProtocols } from '../base/protocol.ts';
 import { assignmentIn, hasSharedBlueprint, assignmentScheme, ownQuestionsOf } from './assignments.ts';
-import { acceptsWorkFromDevice } from './deadlines.ts';
+import { isOpenForStudent } from './deadlines.ts';
 import { coveringBlueprint } from '../evidence/blueprint.ts';
 import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Mastery } from '../evidence/mastery.ts';
 import { answersTo, decideQuiz, posedIn, quizView, sealedQuiz, type Quiz, type QuizView } from '../evidence/quiz.ts';
-import { noteOverdue } from './overdue-devices.ts';
+import { backInTime } from './overdue-work.ts';
 
 export interface WorksheetView {
   readonly quiz: QuizView | null;
@@ -37,15 +37,15 @@ export function decideWorksheet(
   state: HomeworkState,
   { assignment: number, person }: Worksheet,
   command: CheckedCommand,
-  { student, now, ...terms }: WorkTerms & { readonly student: Student | null; readonly now: number },
+  { student, now, extension, section }: WorkTerms & { readonly student: Student | null; readonly now: number },
 ): HomeworkDecision {
   const assignment = assignmentIn(state, number);
   const sheet = state.worksheets.get(number)?.get(person);
   if (assignment === null || !('task' in assignment) || !sheet) return refuse('unknown-assignment');
-  if (!acceptsWorkFromDevice(assignment, now, terms)) return refuse('assignment-closed');
+  if (!isOpenForStudent(assignment, now, extension, section)) return refuse('assignment-closed');
   const decision = decideOnSheet(protocols, state, assignment.task, sheet, command, { student, now });
   if (!decision.ok || decision.events.length === 0) return decision;
-  return done(...noteOverdue(state, { assignment: number, person, at: now, ...terms }), ...decision.events);
+  return done(...backInTime(state, number, person), ...decision.events);
 }
 
 function decideOnSheet(
@@ -158,7 +158,7 @@ export function worksheetView(
 function quizOf(
   state: HomeworkState,
   task: Task,
-  { assignment, person, concepts: own }: Worksheet,
+  { assignment, person, concepts: own, carried }: Worksheet,
   student: Student | null,
 ): Quiz | null {
   const { concepts, count } = contentsOf(ownTask(task, own));
@@ -166,7 +166,7 @@ function quizOf(
   const { generator, introductory = false } = assignmentIn(state, assignment) ?? {};
   const inARow = requiredStreakOf(task);
   const answers = workIn(state.portfolio, { assignment }).get(person)?.evidence ?? [];
-  const mastery = inARow === undefined ? undefined : masteryOf(concepts, inARow, answers);
+  const mastery = inARow === undefined ? undefined : masteryOf(concepts, inARow, answers, carried);
   return {
     purpose: 'homework',
     scope: { assignment },

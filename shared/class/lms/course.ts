@@ -2,12 +2,20 @@
 import type { CampusUser } from '../base/people.ts';
 import type { StudentRecord } from '../people/records/records.ts';
 
-export interface Course {
+/** What leads a student from the class's code to the course. */
+export interface CourseEntrance {
+  readonly title: string;
+  /** The LMS's name, such as Moodle. Missing if it hasn't said. */
+  readonly lms?: string | undefined;
+  /** The address of the activity that opens the class. Missing until a launch from Moodle or the instructor has given it. */
+  readonly address?: string | undefined;
+}
+
+export interface Course extends CourseEntrance {
   /** A hash of the platform, the deployment and the context. A copy of a course has another. */
   readonly key: string;
   /** The id of the platform's registration. */
   readonly platform: string;
-  readonly title: string;
   /** The addresses of its roster and of its gradebook's columns. Null if the platform doesn't offer that service. */
   readonly membersUrl: string | null;
   readonly columnsUrl: string | null;

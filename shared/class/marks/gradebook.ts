@@ -8,7 +8,7 @@ import type { Task } from '../homework/homework.ts';
 import type { MarkPair, UploadSettings } from '../evidence/mark-pair.ts';
 import { MARK_KINDS, meetingColumnId, type ColumnId, type MarkKind } from '../base/columns.ts';
 import type { Adjustment, UploadedPoints } from '../people/records/adjustments.ts';
-import { type DeviceView, type RecordView } from '../people/records/records.ts';
+import type { RecordView } from '../people/records/records.ts';
 import type { SectionDeadline } from '../base/sections.ts';
 
 interface Column {
@@ -18,6 +18,8 @@ interface Column {
   readonly unmarked?: true;
   /** Its marks are withheld from students. The instructor's gradebook has this only until the class's and the sections' deadlines. */
   readonly sealed?: true;
+  /** The list of students who may be somebody else concerns it, so it is neither sent nor exported. */
+  readonly unclear?: true;
 }
 
 export interface MeetingColumn extends Column {
@@ -105,21 +107,22 @@ export interface GradebookRow extends RecordView {
   /** The numbers of the meetings that the student came to, in a sitting that gave them no marks. */
   readonly attended?: readonly number[];
   readonly points?: UploadedPoints;
-  /** The cells with two tries, or with work that is in doubt. */
+  /** The cells with two tries. */
   readonly conflicts?: Readonly<Record<ColumnId, Conflict>>;
-  /** Only for a device without proof: the columns whose marks it isn't shown. */
-  readonly withheld?: readonly ColumnId[];
 }
 
 export interface Conflict {
-  /** Nobody who may change marks has looked at all its entries yet. */
+  /** Nobody has chosen among all its entries yet, so it is on the list of students who may be somebody else. */
   readonly flagged?: true;
   /** The earliest first. */
   readonly entries: readonly ConflictEntry[];
 }
 
 /** One pseudonym's work in a cell. */
-export interface ConflictEntry extends Pick<DeviceView, 'who' | 'trust' | 'doubt'> {
+export interface ConflictEntry {
+  readonly who: string;
+  /** The name under which it was done. */
+  readonly name: string | null;
   /** When its try began, in milliseconds since 1970. */
   readonly at?: number;
   /** How many questions and tasks it has done, and of how many. */
@@ -136,7 +139,7 @@ export interface Gradebook {
   readonly gradeBy: MarkKind;
   /** Milliseconds until the next deadline changes what is pending. Null if there is none. */
   readonly staleIn: number | null;
-  /** Only for a device without proof: some marks are left out, so an average of the rest would mislead. */
+  /** Only for a student who isn't verified: uploaded marks are left out, so an average of the rest would mislead. */
   readonly partial?: true;
 }
 
@@ -149,8 +152,7 @@ export type GradeCellState =
   | 'missing'
   | 'pending'
   | 'ungraded'
-  | 'unassigned'
-  | 'withheld';
+  | 'unassigned';
 
 export interface Cell {
   readonly state: GradeCellState;
@@ -169,7 +171,6 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
   const computed = isUngraded ? null : (marks?.[kind] ?? null);
   const cell = (state: GradeCellState, grade: number | null): Cell => ({ state, grade, computed, adjustment });
   const override = adjustment[kind];
-  if (row.withheld?.includes(column.id)) return cell('withheld', null);
   if (adjustment.excused) return cell('excused', null);
   if (override !== undefined) return cell('overridden', override);
   if (row.damaged) return cell('damaged', null);

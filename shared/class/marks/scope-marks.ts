@@ -28,7 +28,7 @@ export function studentMarksIn(protocols: Outlined, state: MarksState, scope: Sc
   const { uniform } = assignment;
   const task = ownTask(assignment.task, sheet.concepts);
   const { size, done: answered, right, grade } = worksheetScore(protocols, state, assignment.task, sheet);
-  const mastery = masteryIn(task, work);
+  const mastery = masteryIn(task, sheet, work);
   const isGraded = uniform && contentsOf(task).items.length === 0;
   // Homework until it is mastered has no set size, so it is the questions that have been asked.
   const posed = state.quizzes.get(quizId({ purpose: 'homework', scope, who })) ?? [];

@@ -23,7 +23,7 @@ import type { Quizzes } from '../base/questions.ts';
 import { worksheetScore } from '../homework/worksheet-score.ts';
 import { lastMeeting, sittingOf } from '../meetings/sittings.ts';
 import { attemptsIn, withAttempts } from '../evidence/first-attempts.ts';
-import { overdueOf } from '../homework/overdue-devices.ts';
+import { overdueOf } from '../homework/overdue-work.ts';
 import type { MarksState } from './types.ts';
 
 export interface ArchiveShelf {

@@ -22,7 +22,6 @@ import type { Adjustment } from '../people/records/adjustments.ts';
 import {
   recordsIn,
   recordViews,
-  type NameOf,
   type RecordView,
   type Register,
   type StudentRecord,
@@ -38,6 +37,7 @@ import { pointsOf } from './uploaded-marks.ts';
 import { hasSectionMet, heldSittings, missedSitting, type HeldSitting } from './meeting-column.ts';
 import { joinedAfterHomework, joinedAfterMeeting } from './joining.ts';
 import { conflictsOf, conflictView } from './whose-work/conflicts.ts';
+import { unclearColumns, type Names } from './whose-work/unclear-students.ts';
 import { countedHomework, type CountedHomework } from '../homework/counted-homework.ts';
 import { countedVisit, type CountedVisit } from './whose-work/meeting-work.ts';
 import type { MarksState } from './types.ts';
@@ -61,18 +61,13 @@ export interface EarlierGrades {
   readonly homework: (assignment: number, pseudonyms: readonly string[]) => Grade | null;
 }
 
-interface Names {
-  readonly register: Register;
-  readonly of: NameOf;
-}
-
 /** A gradebook whose rows have yet to be filled, since a large class's take too long for one turn. */
 export interface UnfilledGradebook extends Omit<Gradebook, 'rows'> {
   readonly students: readonly RecordView[];
   readonly rowOf: (student: RecordView) => GradebookRow;
 }
 
-/** With `own`, which is what a device may see, it has just that student, and leaves out the homework that they weren't given. */
+/** With `own`, it has just that student, and leaves out the homework that they weren't given. */
 export function gradebookOf(
   protocols: Outlined,
   state: MarksState,
@@ -104,7 +99,9 @@ export function gradebookOf(
   };
   const conflictsField = (record: StudentRecord): Pick<GradebookRow, 'conflicts'> => {
     const cells = own ? [] : conflictsOf(state, record);
-    const views = cells.map((cell) => [cell.column, conflictView(protocols, state, sittings, record, cell)] as const);
+    const views = cells.map(
+      (cell) => [cell.column, conflictView(protocols, state, sittings, record, cell, names.of)] as const,
+    );
     return views.length === 0 ? {} : { conflicts: Object.fromEntries(views) };
   };
   const shown = new Map((own ? [own] : records).map((record) => [record.id, record]));
@@ -125,11 +122,15 @@ export function gradebookOf(
     ...state.assignments.flatMap((one) => one.deadlines?.map(({ until }) => until) ?? []),
     ...extended.flatMap(({ adjustments }) => Object.values(adjustments).flatMap(({ until }) => until ?? [])),
   ].filter((until) => until > now);
+  const unclear = own ? new Set<string>() : unclearColumns(state, names);
+  const isUnclear = (heading: GradebookColumn): boolean =>
+    unclear.has(heading.kind === 'meeting' ? meetingColumnId(heading.meeting) : heading.id);
   return {
     columns: columns.map((column) => ({
       ...column.heading,
       ...(state.gradebook.leftOut.includes(column.heading.id) && { leftOut: true }),
       ...(isUnmarked(column) && { unmarked: true }),
+      ...(isUnclear(column.heading) && { unclear: true }),
     })),
     students: recordViews(register, names.of, deletionRequests(state)).filter(({ record }) => shown.has(record)),
     rowOf,
@@ -314,7 +315,7 @@ function homeworkColumns(
       const waitsForEnd =
         'uniform' in assignment || (!isLegacy && (extension ?? deadlineFor(assignment, section)) !== null);
       const { participation = 0 } = marks ?? {};
-      // Another device's finished try doesn't finish the one that counts.
+      // Another pseudonym's finished try doesn't finish the one that counts.
       const isDone = waitsForEnd ? participation === 100 && (isLegacy || workOf(record).isFinished) : participation > 0;
       return !isDone && isAwaited(assignment, now, extension, section);
     };

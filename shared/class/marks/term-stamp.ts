@@ -10,7 +10,7 @@ import type { Assignment } from '../homework/homework.ts';
 import { uploadsIn } from '../evidence/mark-pair.ts';
 import { MARK_KINDS, homeworkColumnId, type ColumnId } from '../base/columns.ts';
 import { currentTraits } from '../meetings/agenda/step-traits.ts';
-import { isDamaged, recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
+import { isDamaged, isVerified, recordsIn, type Register, type StudentRecord } from '../people/records/records.ts';
 import { sectionOf, sectionsIn } from '../people/sections.ts';
 import { weekOf } from './standings/weeks.ts';
 import { extensionOf } from '../homework/deadlines.ts';
@@ -36,8 +36,9 @@ export function termStamp(
   return OWN_STAMPS([record, shared, section, work], () => {
     const { id, pseudonyms, adjustments, uploaded, parts } = record;
     // The history shows what was done to the work behind a mark, such as an excused activity or a restart.
-    const histories = parts.map(({ history, doubt }) => [history, doubt]);
-    return digestOf([shared, section, work, id, pseudonyms, adjustments, uploaded, histories, isDamaged(record)]);
+    const histories = parts.map(({ history }) => history);
+    const flags = [isDamaged(record), isVerified(record)];
+    return digestOf([shared, section, work, id, pseudonyms, adjustments, uploaded, histories, ...flags]);
   });
 }
 
@@ -48,7 +49,7 @@ function classStamp(state: MarksState, register: Register, sealed: readonly stri
   return digestOf({
     // No view has this secret, so nobody can work out a mark from a stamp by trying them all.
     salt: state.ownerTokenHash,
-    rules: [gradebook.gradeBy, gradebook.leftOut, state.linksOnly, sectionsIn(state, register)],
+    rules: [gradebook.gradeBy, gradebook.leftOut, sectionsIn(state, register)],
     sealed,
     meetings: [state.sittings, [...(state.topics ?? [])], term.counted, term.ticketSizes],
     current: [sitting, term.began, ticket, isWrapUp, workIn(state.portfolio, { meeting: sitting }).size > 0],

@@ -7,7 +7,7 @@ import { mapped, withEntry, without, withoutEntry } from '../base/collections.ts
 import { logAsEvent } from '../base/part.ts';
 import { done, refuse } from '../base/decision.ts';
 import type { PeopleDecision, PeoplePart, EnrolmentDeclaration, PeopleState } from './types.ts';
-import type { Student, SeatPlace } from '../base/people.ts';
+import type { JoiningRule, Student, SeatPlace } from '../base/people.ts';
 import { deletePeople, withdrawStudent } from './leaving.ts';
 import { isStudent, withAbsent } from './students.ts';
 
@@ -24,23 +24,16 @@ export const enrolmentPart: PeoplePart<EnrolmentDeclaration> = {
   },
   commands: {
     lock: ({ locked }, { on }) => (locked === on ? done() : done({ type: 'locked', on })),
-    'require-links'({ linksOnly }, { on }) {
-      if (linksOnly === on) return done();
-      // Sign everybody out: before links are required, anybody can open a worksheet under a classmate's name.
-      return done({ type: 'links-required', on }, ...(on ? [{ type: 'signed-out', people: null } as const] : []));
-    },
-    remove(state, { student }, { peopleOf }) {
-      if (!isStudent(state, student)) return refuse('unknown-student');
-      return done(...deletePeople(state, [student, ...(peopleOf?.(student) ?? [])]));
-    },
-    dismiss: (state, { student }) =>
-      isStudent(state, student) ? done(...withdrawStudent(state, student, false)) : refuse('unknown-student'),
+    'set-joining': setJoining,
+    remove: (state, { student }, { aliasesOf }) =>
+      isStudent(state, student)
+        ? done(...deletePeople(state, aliasesOf?.(student) ?? [student]))
+        : refuse('unknown-student'),
+    dismiss: (state, { student }, { aliasesOf }) =>
+      isStudent(state, student) ? withdraw(state, aliasesOf?.(student) ?? [student], null) : refuse('unknown-student'),
   },
   studentCommands: {
-    leave: (state, { keep }, { by, aliases }) =>
-      done(
-        ...aliases.flatMap((who) => (isStudent(state, who) ? withdrawStudent(state, who, who === by && !keep) : [])),
-      ),
+    leave: (state, { keep }, { by, aliases }) => withdraw(state, aliases, keep ? null : by),
   },
   internalCommands: {
     arrive(state, { token, student, fromHome }, { placeFor }) {
@@ -53,16 +46,14 @@ export const enrolmentPart: PeoplePart<EnrolmentDeclaration> = {
       const token = state.absent.get(student);
       return token === undefined ? done() : arrive(student, token, placeFor(student));
     },
-    rekey: (state, { student, token }) =>
-      isStudent(state, student) ? done({ type: 'rekeyed', student, token }) : refuse('unknown-student'),
-    list: ({ listedOnly }, { only }) => (listedOnly === only ? done() : done({ type: 'listed', only })),
+    'joining-set': setJoining,
     'went-home': logAsEvent,
-    'signed-out': logAsEvent,
     'deletion-declined': logAsEvent,
     deleted: (state, { who }) => done(...deletePeople(state, who)),
   },
   events: {
     locked: (_, { on }) => ({ locked: on }),
+    'joining-set': (_, { joining }) => ({ joining }),
     listed: (_, { only }) => ({ listedOnly: only }),
     'links-required': (_, { on }) => ({ linksOnly: on }),
     arrived: ({ present, absent, left, arrivalCount }, { student, token }) => ({
@@ -91,9 +82,21 @@ export const enrolmentPart: PeoplePart<EnrolmentDeclaration> = {
       left: mapped(left, (one, student) => (students.includes(student) ? { asks: false } : one)),
     }),
     'signed-out': () => ({}),
+    'pin-offered': () => ({}),
+    'pin-used': () => ({}),
+    'pin-cancelled': () => ({}),
     deleted: (state, { who }) => ({ ...withoutStudents(state, who), deleted: new Set([...state.deleted, ...who]) }),
   },
 };
+
+function setJoining(state: PeopleState, { joining }: { readonly joining: JoiningRule }): PeopleDecision {
+  return state.joining === joining ? done() : done({ type: 'joining-set', joining });
+}
+
+/** Puts a student out under all their pseudonyms. `asking`: the one under which they ask to be deleted. */
+function withdraw(state: PeopleState, aliases: readonly string[], asking: Student | null): PeopleDecision {
+  return done(...aliases.flatMap((who) => (isStudent(state, who) ? withdrawStudent(state, who, who === asking) : [])));
+}
 
 function arrive(student: Student, token: string, place: SeatPlace | null): PeopleDecision {
   return done({ type: 'arrived', student, token }, ...(place ? [{ type: 'placed', student, place } as const] : []));

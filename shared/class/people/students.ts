@@ -17,14 +17,14 @@ export function teacherByToken(
 
 const BY_TOKEN = memo<ReadonlyMap<string, Student>>();
 
-/** The student who arrived with this token. Their other devices are in the register. */
+/** The student whom rooms know by this value. */
 export function studentByToken(state: PeopleState, tokenHash: string): Student | null {
   const index = () => new Map([...everyStudent(state)].map(([student, token]) => [token, student]));
   return BY_TOKEN([state.present, state.absent], index).get(tokenHash) ?? null;
 }
 
-/** Every student of the class, present or absent, with the hash of their token. */
-export function everyStudent({ present, absent }: PeopleState): ReadonlyMap<Student, string> {
+/** Every student of the class, present or absent, with what rooms know them by. */
+function everyStudent({ present, absent }: PeopleState): ReadonlyMap<Student, string> {
   return new Map([...absent, ...[...present].map(([student, { token }]) => [student, token] as const)]);
 }
 

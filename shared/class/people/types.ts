@@ -3,26 +3,16 @@ import type { ClassPast } from '../base/past.ts';
 import type { Decision } from '../base/decision.ts';
 import type { ClassPart } from '../base/part.ts';
 import type { Colleague } from './team.ts';
-import type { Student, Person, EnrolledStudent, SeatPlace, RecordId } from '../base/people.ts';
+import type { JoiningRule, Student, Person, EnrolledStudent, SeatPlace, RecordId } from '../base/people.ts';
 import type { SectionEdits, Section } from '../base/sections.ts';
 
-export type PeopleState = TeamDeclaration['state'] &
-  EnrolmentDeclaration['state'] &
-  SectionsDeclaration['state'] &
-  PinsDeclaration['state'];
-export type PeopleEvent =
-  | TeamDeclaration['events']
-  | EnrolmentDeclaration['events']
-  | SectionsDeclaration['events']
-  | PinsDeclaration['events'];
+export type PeopleState = TeamDeclaration['state'] & EnrolmentDeclaration['state'] & SectionsDeclaration['state'];
+export type PeopleEvent = TeamDeclaration['events'] | EnrolmentDeclaration['events'] | SectionsDeclaration['events'];
 export type PeopleCommand =
   | TeamDeclaration['commands']
   | EnrolmentDeclaration['commands']
   | SectionsDeclaration['commands'];
-export type PeopleInternalCommand =
-  | TeamDeclaration['internalCommands']
-  | EnrolmentDeclaration['internalCommands']
-  | PinsDeclaration['internalCommands'];
+export type PeopleInternalCommand = TeamDeclaration['internalCommands'] | EnrolmentDeclaration['internalCommands'];
 export type PeopleDecision = Decision<PeopleEvent>;
 export type PeoplePart<Declaration> = ClassPart<Declaration, PeopleState, PeopleEvent>;
 
@@ -88,16 +78,29 @@ type EnrolmentRecord =
   /** These students had the class open before the meeting began, but are no longer there. */
   | { readonly type: 'went-home'; readonly students: readonly Student[] }
   | { readonly type: 'deletion-declined'; readonly students: readonly Student[] }
-  /** The tokens of these people's worksheets and attempts stop working. Null stands for everyone's worksheets. */
-  | { readonly type: 'signed-out'; readonly people: readonly Person[] | null }
   /** These pseudonyms are deleted with all their work. */
   | { readonly type: 'deleted'; readonly who: readonly string[] };
+
+/** Only earlier releases wrote these. */
+type EarlierEnrolmentEvent =
+  | { readonly type: 'listed'; readonly only: boolean }
+  | { readonly type: 'links-required'; readonly on: boolean }
+  /** The token with which the student arrived is replaced. */
+  | { readonly type: 'rekeyed'; readonly student: Student; readonly token: string }
+  /** The tokens of these people's worksheets and attempts stop working. Null stands for everyone's worksheets. */
+  | { readonly type: 'signed-out'; readonly people: readonly Person[] | null }
+  /** The student has left, and is deleted. */
+  | { readonly type: 'left'; readonly student: Student }
+  /** A code for pairing two devices. */
+  | { readonly type: 'pin-offered' }
+  | { readonly type: 'pin-used' }
+  | { readonly type: 'pin-cancelled' };
 
 export interface EnrolmentDeclaration {
   state: {
     /** Everyone who has come to the current meeting, in order of arrival. */
     readonly present: ReadonlyMap<Student, EnrolledStudent>;
-    /** The students of earlier meetings who have not come to this one, with the hashes of their tokens. */
+    /** The students of earlier meetings who have not come to this one, with what rooms know them by. */
     readonly absent: ReadonlyMap<Student, string>;
     /** The students who have left, and whether each has asked to be deleted. */
     readonly left: ReadonlyMap<Student, { readonly asks: boolean }>;
@@ -105,13 +108,15 @@ export interface EnrolmentDeclaration {
     /** The number of students who ever arrived. It determines the next pseudonym. */
     readonly arrivalCount: number;
     readonly locked: boolean;
+    /** Read it with `joiningRuleOf`. */
+    readonly joining?: JoiningRule;
+    /** The ticks of release 0.12.0 and earlier: only the roster may join, and homework needs a personal link. */
     readonly listedOnly: boolean;
-    /** Homework and a student's own marks need proof. */
     readonly linksOnly: boolean;
   };
   commands:
     | { readonly type: 'lock'; readonly on: boolean }
-    | { readonly type: 'require-links'; readonly on: boolean }
+    | { readonly type: 'set-joining'; readonly joining: JoiningRule }
     /** Both put the student out of the class. `remove` also deletes their work, and `dismiss` keeps it. */
     | { readonly type: 'remove'; readonly student: Student }
     | { readonly type: 'dismiss'; readonly student: Student };
@@ -126,24 +131,17 @@ export interface EnrolmentDeclaration {
         readonly fromHome: boolean;
       }
     | { readonly type: 'return'; readonly student: Student }
-    | { readonly type: 'rekey'; readonly student: Student; readonly token: string }
-    | { readonly type: 'list'; readonly only: boolean }
+    | { readonly type: 'joining-set'; readonly joining: JoiningRule }
     | EnrolmentRecord;
   events:
     | { readonly type: 'locked'; readonly on: boolean }
-    /** Whether only students on the roster are admitted. The roster is stored with the names. */
-    | { readonly type: 'listed'; readonly only: boolean }
-    | { readonly type: 'links-required'; readonly on: boolean }
-    /** `token` is the SHA-256 of the token that the student's browser holds. */
+    | { readonly type: 'joining-set'; readonly joining: JoiningRule }
+    | EarlierEnrolmentEvent
     | { readonly type: 'arrived'; readonly student: Student; readonly token: string }
     /** Null: back in the waiting room. `byHand`: the instructor chose this. */
     | { readonly type: 'placed'; readonly student: Student; readonly place: SeatPlace | null; readonly byHand?: true }
-    /** The student's token is replaced. The old token stops working. */
-    | { readonly type: 'rekeyed'; readonly student: Student; readonly token: string }
-    /** The student's token stops working. `asks`: they want to be deleted. */
+    /** The student is signed out everywhere. `asks`: they want to be deleted. */
     | { readonly type: 'withdrew'; readonly student: Student; readonly asks: boolean }
-    /** Earlier releases deleted a student who left. */
-    | { readonly type: 'left'; readonly student: Student }
     | EnrolmentRecord;
 }
 
@@ -166,29 +164,4 @@ export interface SectionsDeclaration {
         readonly released: readonly RecordId[];
         readonly section: Section | null;
       };
-}
-
-/** A code that was replaced counts as `expired`. It is `cancelled` by too many wrong tries. */
-export type PinStatus = 'open' | 'used' | 'expired' | 'cancelled';
-
-export interface PinOffer {
-  /** The hash of the code. */
-  readonly pin: string;
-  /** Milliseconds since 1970. */
-  readonly until: number;
-  /** The hash of the token of the device that has used it, and may repeat a request whose answer was lost. */
-  readonly usedBy?: string;
-}
-
-/** `by`: the hash of the token of the device that shows the code. */
-type PinRecord =
-  | (PinOffer & { readonly type: 'pin-offered'; readonly by: string })
-  | { readonly type: 'pin-used'; readonly by: string; readonly pin: string; readonly token: string }
-  | { readonly type: 'pin-cancelled'; readonly by: string };
-
-export interface PinsDeclaration {
-  /** Each device's latest offer. */
-  state: { readonly pins?: ReadonlyMap<string, PinOffer> | undefined };
-  internalCommands: PinRecord;
-  events: PinRecord;
 }

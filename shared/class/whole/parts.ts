@@ -2,7 +2,6 @@
 import { teamPart } from '../people/team-part.ts';
 import { enrolmentPart } from '../people/enrolment-part.ts';
 import { sectionsPart } from '../people/sections-part.ts';
-import { pinsPart } from '../people/pins-part.ts';
 import { portfolioPart } from '../evidence/portfolio-part.ts';
 import { quizzesPart } from '../evidence/quizzes-part.ts';
 import { triesPart } from '../evidence/tries-part.ts';
@@ -30,7 +29,7 @@ import { playPart } from './play-part.ts';
 import { swapPart } from './swap-part.ts';
 
 export const PARTS_BY_SUBJECT = {
-  people: [teamPart, enrolmentPart, sectionsPart, pinsPart],
+  people: [teamPart, enrolmentPart, sectionsPart],
   evidence: [portfolioPart, quizzesPart, triesPart],
   meetings: [
     sittingsPart,

@@ -40,7 +40,9 @@ export const ROOM_HANDLERS = {
     if (!entered.mayEnter(code)) return refused('too-many', { seconds: 60 });
     const room = await deps.rooms.find(code);
     const hash = deps.tokenHash(token);
-    const { key, deputy }: RoomAccess = (room && (await deps.classes?.passFor(room, hash))) ?? { key: hash };
+    const { key, deputy, isSignedIn }: RoomAccess = (room && (await deps.classes?.passFor(room, hash))) ?? {
+      key: hash,
+    };
     const member = room?.memberWith(key) ?? null;
     if (room === null || member === null) {
       // The membership may be pending: the class has announced it, but the room has not committed it yet.
@@ -49,8 +51,8 @@ export const ROOM_HANDLERS = {
     }
     const verdict = room.game === null ? null : await deps.verdicts.of(room.game);
     // A caller that disconnected meanwhile must not count as present forever. The token may also have changed.
-    if (!caller.connected || room.gone || room.memberWith(key) !== member || deputy?.isValid() === false)
-      return refused('moved');
+    const isRevoked = room.memberWith(key) !== member || deputy?.isValid() === false || isSignedIn?.() === false;
+    if (!caller.connected || room.gone || isRevoked) return refused('moved');
     room.turnedAway.delete(caller);
     const subscriber = entered.enter(room, member, beside, deputy);
     return (respond) => {

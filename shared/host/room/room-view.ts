@@ -57,6 +57,8 @@ export interface DeputyHost {
 export interface RoomAccess {
   readonly key: string;
   readonly deputy?: DeputyHost;
+  /** Whether a student's browser is still signed in. */
+  readonly isSignedIn?: () => boolean;
 }
 
 export interface RoomViewer {

@@ -1,17 +1,13 @@
 /** Handlers for homework: assignments, drafts, attempts and worksheets. */
 import { assignmentIn, draftIn } from '#shared/class/homework/assignments.ts';
 import { isAssignedTo } from '#shared/class/homework/assignees.ts';
-import { attemptByToken, worksheetByToken } from '#shared/class/homework/attempts.ts';
+import { lastAttempt } from '#shared/class/homework/attempts.ts';
 import { isGuest, isMeetingOn, sittingOf } from '#shared/class/meetings/sittings.ts';
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
-import { isOverridden, shownIdOf } from '#shared/class/people/devices/devices.ts';
-import { homeworkColumnId } from '#shared/class/base/columns.ts';
 import { isSealed } from '#shared/class/homework/awaited-work.ts';
-import type { Person } from '#shared/class/base/people.ts';
-import type { HomeworkCaller } from '#shared/host/class/homework/identities.ts';
 import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
-import { worksheetView, type WorksheetView } from '#shared/class/homework/worksheets.ts';
+import { worksheetView } from '#shared/class/homework/worksheets.ts';
 import {
   assignmentCard,
   attemptViews,
@@ -19,109 +15,89 @@ import {
   worksheetResults,
 } from '#shared/host/class/homework/assignment-views.ts';
 import { hashToken } from '#server/system/random-ids.ts';
-import type { Worksheet } from '#shared/class/homework/homework.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
-import type { Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
-import type { Handlers, Caller } from '../../caller.ts';
-import { asInstructor, introduce, withClassCode } from './base/preconditions.ts';
-import { numberedNameOnly } from '../../numbered-name.ts';
-import { hasTry } from '#shared/class/marks/whose-work/begun-tries.ts';
+import type { Handlers } from '../../caller.ts';
+import { asInstructor, withClassCode } from './base/preconditions.ts';
+import { personToContinue, withAllSolved } from '#shared/class/homework/persons.ts';
+import { needsPin, type SignedIn } from '#shared/class/people/sign-in/browsers.ts';
+import type { AssignmentCard } from '#shared/wire/class-view.ts';
+import type { Attempt } from '#shared/class/homework/homework.ts';
+
+type OwnFields = Pick<AssignmentCard, 'yours' | 'name' | 'needsPin' | 'begun' | 'attempt' | 'notAssigned'>;
 
 export const HOMEWORK_HANDLERS = {
   assignment: withClassCode((classroom, { assignment: number, as }) => {
     const { state, personalData, identities } = classroom;
     const assignment = assignmentIn(state, number);
     if (assignment === null) return refused('unknown-assignment');
-    const known = as === undefined ? null : personalData.deviceWith(hashToken(as));
-    const device = known?.hasProof || !state.linksOnly ? known : null;
-    const person = as === undefined || device ? undefined : personWith(classroom, number, hashToken(as));
-    const reader = device?.record.id ?? person;
-    const terms = device
-      ? identities.termsOf(device.record, device.part, number)
-      : identities.termsOfPerson(person ?? '', number);
+    const signedIn = as === undefined ? null : personalData.signedInWith(hashToken(as));
+    const reader = signedIn?.record ?? null;
     const now = classroom.now();
-    const shown = device?.own ?? ownWork(classroom, person);
-    const card = assignmentCard(state, number, assignment, deadlineView(assignment, now, terms), shown);
-    const isOpenTo = (record: StudentRecord): boolean =>
-      deadlineView(assignment, now, identities.termsOf(record, null, number)).open;
-    const hasTried = (record: StudentRecord): boolean =>
-      record.pseudonyms.some((who) => hasTry(state, { assignment: number }, who));
-    const name = device && (personalData.nameOfDevice(device) ?? shownIdOf(device));
+    const deadlineOf = (record: StudentRecord | null) =>
+      deadlineView(assignment, now, identities.termsOf(record, number));
+    const card = assignmentCard(state, number, assignment, deadlineOf(reader), reader);
+    const isExtended = !card.open && recordsIn(personalData.register).some((record) => deadlineOf(record).open);
     return {
       ok: true,
       assignment: {
         ...card,
-        ...(isMeetingFor(classroom, reader) && { meetingOn: true }),
-        ...(reader !== undefined && { yours: true }),
-        ...(name !== null && { name }),
-        ...(terms.isProvisionalDevice && { provisional: true }),
-        ...(device && hasTried(device.own) && !hasTried(device.held) && { triedElsewhere: true }),
-        ...(device && !isAssignedTo(state, number, device.own) && { notAssigned: true }),
-        ...(!device && assignment.deadlines && { deadlines: assignment.deadlines }),
-        ...(state.linksOnly && { linksOnly: true }),
-        ...(!card.open && recordsIn(personalData.register).some(isOpenTo) && { extended: true }),
+        ...(isMeetingFor(classroom, reader?.id) && { meetingOn: true }),
+        ...(signedIn
+          ? ownFields(classroom, number, signedIn)
+          : assignment.deadlines && { deadlines: assignment.deadlines }),
+        ...(isExtended && { extended: true }),
       },
     };
   }),
 
-  attempt: withClassCode(async (classroom, { code: _, assignment, role, token, worksheet, ...said }, caller) => {
-    const who = worksheet ? { worksheet: hashToken(worksheet.token) } : await callerOf(classroom, said, token, caller);
-    if ('ok' in who) return who;
-    const tokenHash = hashToken(token);
-    const begin = async (): Promise<Answer<'attempt'>> => {
-      const begun = await classroom.attempts.begin({
-        assignment,
-        caller: who,
-        role,
-        lesson: worksheet?.lesson,
-        tokenHash,
-      });
-      if ('ok' in begun) return begun;
-      return { ok: true, code: begun.room, token, number: begun.number, ...toldTo(classroom, who, tokenHash) };
+  attempt: withClassCode(async ({ attempts }, { code: _, token, ...wish }, { throttle }) => {
+    const request = { ...wish, token: hashToken(token) };
+    const answerWith = (attempt: Attempt | Refused): Answer<'attempt'> =>
+      'ok' in attempt ? attempt : { ok: true, code: attempt.room, token, number: attempt.number };
+    const resume = async () => {
+      const attempt = await attempts.resume(request);
+      return attempt && answerWith(attempt);
     };
-    // A retry after a lost response does not count as a new attempt.
-    return attemptByToken(classroom.state, tokenHash) === null ? caller.throttle.open('attempt', begin) : begin();
+    // The throttle may hold a request, while another of the student's browsers begins.
+    return (
+      (await resume()) ??
+      throttle.open('attempt', async () => (await resume()) ?? answerWith(await attempts.begin(request)))
+    );
   }),
 
-  beginWorksheet: withClassCode(async (classroom, { code, assignment, token, ...said }, caller) => {
-    const who = await callerOf(classroom, said, token, caller);
-    if ('ok' in who) return who;
-    const tokenHash = hashToken(token);
-    const begin = async (): Promise<Answer<'beginWorksheet'>> => {
-      const sheet = await classroom.attempts.beginWorksheet({ assignment, caller: who, tokenHash });
-      return 'ok' in sheet ? sheet : { ok: true, code, token, ...toldTo(classroom, who, tokenHash) };
-    };
-    return worksheetByToken(classroom.state, assignment, tokenHash) ? begin() : caller.throttle.open('attempt', begin);
+  beginWorksheet: withClassCode(({ attempts, identities }, { assignment, token }, { throttle }) => {
+    const request = { assignment, token: hashToken(token) };
+    const begin = async () => (await attempts.beginWorksheet(request)) ?? ({ ok: true } as const);
+    return 'ok' in identities.sheetFor(request) ? throttle.open('attempt', begin) : begin();
   }),
 
   worksheet: withClassCode(async (classroom, { assignment: number, token, command }, { deps }) => {
+    const { identities } = classroom;
     const assignment = assignmentIn(classroom.state, number);
     if (assignment === null || !('task' in assignment)) return refused('unknown-assignment');
-    const opened = classroom.identities.sheetWith(number, hashToken(token));
+    const request = { assignment: number, token: hashToken(token) };
+    const opened = (await identities.carryRuns(request, assignment.task)) ?? identities.sheetFor(request);
     if ('ok' in opened) return opened;
-    const { person } = opened;
+    const { record } = opened;
+    const { person } = opened.sheet;
     if (command !== undefined) {
       const checked =
         command.type === 'design' ? await deps.designs.check(`${classroom.code} ${person}`, command) : command;
       if ('ok' in checked) return checked;
       const refusal = await new Promise<Refused | null>((resolve) => {
-        classroom.work(opened, checked, resolve);
+        classroom.work(opened.sheet, checked, resolve);
       });
       if (refusal !== null) return refusal;
     }
     const state = await classroom.archive.recall({ assignment: number }, person);
-    const sheet = worksheetByToken(classroom.state, number, hashToken(token)) ?? opened;
+    const sheet = withAllSolved(state, record, state.worksheets.get(number)?.get(person) ?? opened.sheet);
     const now = classroom.now();
     const sealed = isSealed(state, classroom.personalData.register, number, now);
     return {
       ok: true,
-      ...withoutReplacedMark(
-        classroom,
-        sheet,
-        worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now),
-      ),
-      deadline: deadlineView(assignment, now, classroom.identities.termsOfPerson(person, number)),
+      worksheet: worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now),
+      deadline: deadlineView(assignment, now, identities.termsOf(record, number)),
     };
   }),
 
@@ -142,55 +118,20 @@ export const HOMEWORK_HANDLERS = {
   }),
 } satisfies Partial<Handlers>;
 
-async function callerOf(
-  classroom: Classroom,
-  { as, name, ...said }: Omit<Requests['beginWorksheet'], 'code' | 'assignment' | 'token'>,
-  token: string,
-  caller: Caller,
-): Promise<HomeworkCaller | Refused> {
-  if (as !== undefined) return { as: hashToken(as) };
-  if (name === undefined) return refused('bad-request', { at: 'name' });
-  if (classroom.whoHas(hashToken(token)) === INSTRUCTOR) return refused('not-student');
-  return classroom.state.linksOnly ? refused('link-required') : introduce(classroom, { ...said, name }, caller);
-}
-
-/** A worksheet's token is no proof, so it isn't shown a mark that the instructor has replaced. */
-function withoutReplacedMark(
-  { personalData }: Classroom,
-  { assignment, person }: Worksheet,
-  worksheet: WorksheetView,
-): { worksheet: WorksheetView; withheld?: true } {
-  const record = personalData.recordOf(person);
-  const { quiz } = worksheet;
-  const isReplaced = record !== null && isOverridden({ hasProof: false, record }, homeworkColumnId(assignment));
-  if (!isReplaced || quiz === null || quiz.answered === 0) return { worksheet };
-  return { worksheet: { ...worksheet, quiz: { ...quiz, right: null } }, withheld: true };
-}
-
-/** What somebody who has begun homework is told about their name. */
-function toldTo(
-  { personalData }: Classroom,
-  who: HomeworkCaller,
-  tokenHash: string,
-): { name?: string; provisional?: true } {
-  const device = personalData.deviceWith('as' in who ? who.as : tokenHash);
-  const label = device && 'name' in who && numberedNameOnly(personalData.nameOfDevice(device), who.name);
-  return { ...label, ...personalData.provisionalField(device) };
-}
-
-/** The person whose worksheet or attempt at this assignment the token opens. */
-function personWith({ state, identities }: Classroom, assignment: number, tokenHash: string): Person | undefined {
-  const sheet = identities.sheetWith(assignment, tokenHash);
-  if (!('ok' in sheet)) return sheet.person;
-  // Requiring links signs out the worksheets that were begun with only a name, but not the attempts.
-  const attempt = state.linksOnly ? null : attemptByToken(state, tokenHash);
-  return attempt?.assignment === assignment ? attempt.person : undefined;
-}
-
-/** All that the token of a worksheet or an attempt shows of its student: that one piece of work. */
-function ownWork({ personalData }: Classroom, person: Person | undefined): StudentRecord | null {
-  const record = person === undefined ? null : personalData.recordOf(person);
-  return record && { ...record, pseudonyms: [person ?? ''], since: Infinity };
+/** What an assignment's card says about the student who reads it. */
+function ownFields(classroom: Classroom, number: number, signedIn: SignedIn): OwnFields {
+  const { protocols, state, personalData, joining } = classroom;
+  const { record } = signedIn;
+  const person = personToContinue(protocols, state, number, record) ?? '';
+  const attempt = lastAttempt(state, number, person);
+  return {
+    yours: true,
+    name: personalData.nameOf(record) ?? record.id,
+    ...(needsPin(signedIn, joining) && { needsPin: true }),
+    ...(state.worksheets.get(number)?.has(person) && { begun: true }),
+    ...(attempt && { attempt: { room: attempt.room, isOver: attempt.result !== null } }),
+    ...(!isAssignedTo(state, number, record) && { notAssigned: true }),
+  };
 }
 
 /** Whether this student's own meeting is gathering or under way. An unknown reader may belong to any section. */

@@ -1,5 +1,4 @@
 /** Handlers for the gradebook, the students' standings, and the evidence behind each mark. */
-import { attemptByToken } from '#shared/class/homework/attempts.ts';
 import { allClassNeeds, classNeeds } from '#shared/class/marks/standings/class-needs.ts';
 import {
   attemptsInWeek,
@@ -14,7 +13,6 @@ import { conceptsNeedingWork, standingsOfWork } from '#shared/class/evidence/sta
 import { ownStandingsView } from '#shared/host/class/marks/own-standings.ts';
 import { loadWeek, studentWorkView, tallyWeek } from '#shared/host/class/marks/standings.ts';
 import { NO_WORK, workIn } from '#shared/class/evidence/evidence.ts';
-import { homeworkColumnId, meetingColumnId } from '#shared/class/base/columns.ts';
 import { inSteps } from '#shared/host/base/time-slicing.ts';
 import type { GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { recordsIn, type StudentRecord } from '#shared/class/people/records/records.ts';
@@ -35,7 +33,6 @@ import { schemeOf, studentMarksIn } from '#shared/class/marks/scope-marks.ts';
 import { hasMarksIn } from '#shared/class/homework/counted-homework.ts';
 import { sheetViews } from '#shared/class/marks/progress-sheets-part.ts';
 import { ownTermOf } from '#shared/class/marks/own-term.ts';
-import { isOverridden, shownIdOf } from '#shared/class/people/devices/devices.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
 import { unversionedSeed } from '#shared/learning/questions/question.ts';
@@ -43,6 +40,9 @@ import { countedWorkIn } from '#shared/class/marks/whose-work/counted-work.ts';
 import type { RuleBreak } from '#shared/class/marks/games/activity-by-person.ts';
 import { playersIn } from './meetings.ts';
 import { EVERY_COLUMN, type MarkChange } from '#shared/class/people/records/mark-history.ts';
+import { heldSittings } from '#shared/class/marks/meeting-column.ts';
+import { conflictView } from '#shared/class/marks/whose-work/conflicts.ts';
+import { trialMerge } from '#shared/class/marks/whose-work/merge-tries.ts';
 
 /** One student's part of a column or a week takes about this share of the time that reading an event does. */
 export const CELL_WEIGHT = 1 / 4;
@@ -133,38 +133,50 @@ export const MARKS_HANDLERS = {
 
   uploads: asInstructor(({ uploads }, { command }, { author }) => uploads.run(command, author)),
 
-  ownTerm: asStudent(async ({ classroom, student, device }) => {
-    if (classroom.state.linksOnly && !device.hasProof) return refused('link-required');
-    const { personalData } = classroom;
-    const standings = await ownStandingsView(classroom, device.own);
-    const { students, rowOf, ...headings } = await gradebookIn(classroom, device.own);
+  unclear: asInstructor(async ({ whoseWork }, { command }, { sees, author }) => {
+    const refusal = command === undefined ? null : await whoseWork.run(command, sees, author);
+    return refusal ?? { ok: true, ...(await whoseWork.list(sees)) };
+  }),
+
+  mergeTries: asInstructor(async (classroom, pair) => {
+    await classroom.marker.catchUp();
+    const { protocols, state, personalData } = classroom;
+    const trial = trialMerge(state, personalData.register, pair);
+    if (typeof trial === 'string') return refused(trial);
+    const sittings = heldSittings(protocols, state);
+    const tries = trial.cells.map(
+      (cell) => [cell.column, conflictView(protocols, state, sittings, trial.record, cell, personalData.of)] as const,
+    );
+    return { ok: true, tries: Object.fromEntries(tries) };
+  }),
+
+  ownTerm: asStudent(async ({ classroom, record }) => {
+    const standings = await ownStandingsView(classroom, record);
+    const { students, rowOf, ...headings } = await gradebookIn(classroom, record);
     const book = { ...headings, rows: students.map(rowOf) };
-    const gradebook = ownTermOf(personalData.deviceLookup(classroom.state), book, device, personalData.of(student));
-    return { ok: true, gradebook, ...standings };
+    return { ok: true, gradebook: ownTermOf(book, record, classroom.personalData.nameOf(record)), ...standings };
   }),
 
   evidence: (caller, request) => (caller.class?.subscriber.teacher ? anyEvidence : ownEvidence)(caller, request),
 
-  attemptEvidence: withClassCode(async (classroom, { token }) => {
-    const attempt = attemptByToken(classroom.state, hashToken(token));
-    if (attempt === null) return refused('bad-token');
+  attemptEvidence: withClassCode(async (classroom, { token, room }) => {
+    const { record } = classroom.personalData.signedInWith(hashToken(token)) ?? {};
+    const attempt = classroom.state.attempts.get(room);
+    if (attempt === undefined || !record?.pseudonyms.includes(attempt.person)) return refused('bad-token');
     if (attempt.lesson !== undefined) return refused('not-offered');
     const { assignment, person, session } = attempt;
     await classroom.marker.catchUp((game) => game.session === session);
     const state = await classroom.archive.recall({ assignment }, person);
-    const record = classroom.personalData.recordOf(person);
-    const hasProof = classroom.personalData.deviceWith(attempt.device ?? '')?.hasProof ?? false;
     const work = workIn(state.portfolio, { assignment }).get(person) ?? NO_WORK;
-    // An attempt's token isn't a device, so it shows only the marks that this attempt earned.
+    // Only a student's first attempt earns marks.
     const isOwn = work.evidence.every(({ source }) =>
       source.kind === 'move'
         ? source.session === session
         : 'seed' in source && unversionedSeed(source.seed).startsWith(`${session} `),
     );
-    const isShown = isOwn && record !== null && !isOverridden({ hasProof, record }, homeworkColumnId(assignment));
     const { protocols } = classroom;
     const standings = standingsOfWork(protocols, { assignment }, work.evidence);
-    return { ok: true, work: isShown ? studentMarksView(protocols, state, { assignment }, person, standings) : null };
+    return { ok: true, work: isOwn ? studentMarksView(protocols, state, { assignment }, person, standings) : null };
   }),
 
   breaches: asInstructor(async ({ state }, { sessions }, { deps: { verdicts }, sees }) => {
@@ -214,32 +226,20 @@ const anyEvidence = asInstructor((classroom, request: Requests['evidence']) =>
   evidenceOf(classroom, request, classroom.personalData.recordOf(request.who)),
 );
 
-const ownEvidence = asStudent(({ classroom, student, device }, request: Requests['evidence']) => {
+const ownEvidence = asStudent(({ classroom, record }, request: Requests['evidence']) => {
   const { state, personalData } = classroom;
   const { scope, who } = request;
-  const { own, hasProof } = device;
-  const isOwnRecord = hasProof ? own.parts.some(({ id }) => id === who) : who === shownIdOf(device);
-  if (!(isOwnRecord || own.pseudonyms.includes(who)) || (state.linksOnly && !hasProof && who !== student))
-    return refused('not-instructor');
-  const columns =
-    'meeting' in scope
-      ? [meetingColumnId(scope.meeting), `meeting_${scope.meeting}_continued`]
-      : [homeworkColumnId(scope.assignment)];
-  const isReplaced = columns.some((column) => isOverridden(device, column));
+  if (personalData.recordOf(who)?.id !== record.id) return refused('not-instructor');
   if ('assignment' in scope && isSealed(state, personalData.register, scope.assignment, classroom.now()))
     return refused('not-offered');
-  return evidenceOf(classroom, { scope, who: isOwnRecord ? own.id : who }, own, {
-    isForStudent: true,
-    isWithheld: isReplaced,
-  });
+  return evidenceOf(classroom, request, record, { isForStudent: true });
 });
 
-/** `record` has the pseudonyms that the sender may see. `isWithheld`: they may not see the marks that these have earned. */
 async function evidenceOf(
   classroom: Classroom,
   { scope: asked, who: handle }: Requests['evidence'],
   record: StudentRecord | null,
-  { isForStudent = false, isWithheld = false } = {},
+  { isForStudent = false } = {},
 ): Promise<Answer<'evidence'>> {
   const { protocols, personalData } = classroom;
   const viewed = await loadWeek(classroom, asked);
@@ -255,7 +255,6 @@ async function evidenceOf(
     isRecord && hasLegacyGrades(state, asked)
       ? earlierSumOf(await classroom.term.earlierGrades(), asked, record)
       : null;
-  if (isWithheld && (earlierSum !== null || workIn(state.portfolio, scope).has(who))) return refused('link-required');
   const isHidden =
     isForStudent &&
     'meeting' in scope &&

@@ -41,11 +41,11 @@ export const WHOLE_HANDLERS = {
     const classroom = await caller.deps.classes.find(code);
     if (classroom === null) return refused('bad-token');
     const hash = hashToken(token);
-    const device = classroom.personalData.deviceWith(hash);
+    const { record } = classroom.personalData.signedInWith(hash) ?? {};
     const who =
-      classroom.whoHas(hash) ?? (device && (await classroom.admission.bringIn(device))) ?? refused('bad-token');
+      classroom.whoHas(hash) ?? (record ? await classroom.admission.bringIn(record, hash) : refused('bad-token'));
     if (typeof who !== 'string') return who;
-    const mayAttend = device === null || (await classroom.admission.mayAttend(device));
+    const mayAttend = record === undefined || (await classroom.admission.mayAttend(record));
     if (who === INSTRUCTOR) await tallyRevisitedWeek(classroom, caller.deps.clock);
     return async (respond) => {
       // A client that has disconnected meanwhile must not stay marked as present forever.
@@ -70,9 +70,9 @@ export const WHOLE_HANDLERS = {
     };
   },
 
-  study: asStudent(({ classroom, student, device }, { id, command }) =>
+  study: asStudent(({ classroom, student, record }, { id, command }) =>
     respondTo((answer) => {
-      classroom.study(student, device, id, command, answer);
+      classroom.study(student, record, id, command, answer);
     }),
   ),
 

@@ -8,8 +8,8 @@ import { masteredIn, masteryOf } from '../../evidence/mastery.ts';
 import type { Stage } from '../../evidence/standing.ts';
 import { assignmentIn } from '../../homework/assignments.ts';
 import { contentsOf, ownTask, requiredStreakOf } from '../../homework/homework.ts';
-import { overdueFor } from '../../homework/overdue-devices.ts';
-import { partIn, type StudentRecord } from '../../people/records/records.ts';
+import { overdueFor } from '../../homework/overdue-work.ts';
+import { isSecondary, type StudentRecord } from '../../people/records/records.ts';
 import { markedByCurrentKeys } from '../keys/answer-keys.ts';
 import type { MarksState } from '../types.ts';
 import { hasTry } from '../whose-work/begun-tries.ts';
@@ -47,7 +47,7 @@ export function piecesOfWork(viewed: ClassInView, week: Week, record: StudentRec
   return [...atHome.filter(isEarly), ...inMeeting, ...atHome.filter((piece) => !isEarly(piece))];
 }
 
-/** Of several tries, only the one that counts shows anything. A known device whose ticket is passed over still shows the rest of its meeting. */
+/** Of several tries, only the one that counts shows anything. A pseudonym whose ticket is passed over still shows the rest of its meeting, unless it is secondary. */
 function piecesIn(
   { protocols, state }: ClassInView,
   scope: Scope,
@@ -67,7 +67,7 @@ function piecesIn(
   const counted = countedWorkIn(protocols, state, scope)(record, null).who;
   return pieces.flatMap((piece) => {
     if (piece.who === counted || !tries.includes(piece.who)) return piece;
-    return 'meeting' in scope && !partIn(record, piece.who)?.unknown ? { ...piece, skipsTicket: true } : [];
+    return 'meeting' in scope && !isSecondary(record, piece.who) ? { ...piece, skipsTicket: true } : [];
   });
 }
 
@@ -121,5 +121,5 @@ function masteredBy(state: MarksState, { stored, who, inTime }: PieceOfWork): re
   const { concepts } = contentsOf(ownTask(assignment.task, sheet.concepts));
   const { evidence, shelved } = workIn(state.portfolio, stored).get(who) ?? NO_WORK;
   // Such homework is shelved only once all its concepts are mastered.
-  return shelved ? concepts : masteredIn(masteryOf(concepts, inARow, evidence.slice(0, inTime)));
+  return shelved ? concepts : masteredIn(masteryOf(concepts, inARow, evidence.slice(0, inTime), sheet.carried));
 }

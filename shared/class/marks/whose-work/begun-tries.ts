@@ -4,8 +4,6 @@ import { isUnanswered, NO_WORK, scopeKey, workIn } from '../../evidence/evidence
 import type { Scope } from '../../base/activities.ts';
 import type { MarkPair } from '../../evidence/mark-pair.ts';
 import { hasFinalTicket, sittingOf, ticketSittings } from '../../meetings/sittings.ts';
-import { trustIn } from '../../people/devices/devices.ts';
-import { recordOf, type Register } from '../../people/records/records.ts';
 import { startOfTry } from '../../evidence/counted-try.ts';
 import { hasOneTry, hasHomeworkTry } from '../../homework/counted-homework.ts';
 import { done } from '../../base/decision.ts';
@@ -32,21 +30,14 @@ export function hasTicketAnswers(marks: MarkPair | undefined): boolean {
 }
 
 /** Adds the start of a try to a decision that has its first answer. */
-export function withTryBegun(
-  state: MarksState,
-  register: Register,
-  decision: MarksDecision,
-  at: number,
-): MarksDecision {
+export function withTryBegun(state: MarksState, decision: MarksDecision, at: number): MarksDecision {
   if (!decision.ok) return decision;
   const begun = decision.events.flatMap((event): readonly MarksEvent[] => {
     if (event.type !== 'observed') return [];
     const { who, evidence } = event;
     const scope = 'meeting' in event.scope ? { meeting: sittingOf(state).meeting } : event.scope;
     const isOnce = 'meeting' in scope ? evidence.some(({ ticket }) => ticket) : hasOneTry(state, scope.assignment);
-    const record = recordOf(register, who);
-    if (!isOnce || record === null || hasTry(state, scope, who)) return [];
-    return [{ type: 'try-begun', scope, who, at, trust: trustIn(record, who), record: record.id }];
+    return isOnce && !hasTry(state, scope, who) ? [{ type: 'try-begun', scope, who, at }] : [];
   });
   return done(...begun, ...decision.events);
 }

@@ -1,31 +1,20 @@
-/** The cells that somebody must look at: those with two tries, or with work that a student has put in doubt. */
+/** The cells in which a student has two tries, which only a merge or an earlier release can have given them. */
 import type { Outlined } from '#shared/engine/game/outline.ts';
-import { grouped, memo } from '../../base/collections.ts';
-import { scopeKey, workIn } from '../../evidence/evidence.ts';
+import { memo } from '../../base/collections.ts';
+import { workIn } from '../../evidence/evidence.ts';
 import type { Scope } from '../../base/activities.ts';
 import { columnOfScope, type ColumnId } from '../../base/columns.ts';
-import { isMeetingPseudonym, type RecordId } from '../../base/people.ts';
+import { isMeetingPseudonym } from '../../base/people.ts';
 import { assignmentIn } from '../../homework/assignments.ts';
 import { lastMeeting, sittingsOf, ticketSittings } from '../../meetings/sittings.ts';
-import { trustIn } from '../../people/devices/devices.ts';
-import {
-  holderOf,
-  nameIn,
-  partIn,
-  PRECEDENCE,
-  recordsIn,
-  type DeviceView,
-  type NameOf,
-  type Register,
-  type StudentRecord,
-} from '../../people/records/records.ts';
+import { withRecords, type NameOf, type Register, type StudentRecord } from '../../people/records/records.ts';
 import type { Conflict, ConflictEntry } from '../gradebook.ts';
 import { countedHomework, workInTime } from '../../homework/counted-homework.ts';
 import { countedVisit, visitsOf } from './meeting-work.ts';
 import { studentMarksIn } from '../scope-marks.ts';
 import { worksheetScore } from '../../homework/worksheet-score.ts';
 import type { HeldSitting } from '../meeting-column.ts';
-import { settlementOf, startOfTry } from '../../evidence/counted-try.ts';
+import { inOrderOfTries, settlementOf, startOfTry } from '../../evidence/counted-try.ts';
 import { hasTry, ticketAnswersIn } from './begun-tries.ts';
 import type { MarksState } from '../types.ts';
 
@@ -38,14 +27,14 @@ export interface CellInConflict {
   readonly isFlagged: boolean;
 }
 
-function gradebookScopes(state: MarksState): readonly Scope[] {
+export function gradebookScopes(state: MarksState): readonly Scope[] {
   return [
     ...Array.from({ length: lastMeeting(state) }, (_, i) => ({ meeting: i + 1 })),
     ...state.assignments.flatMap(({ gone }, i) => (gone ? [] : { assignment: i + 1 })),
   ];
 }
 
-function hasWorkIn(state: MarksState, scope: Scope, who: string): boolean {
+export function hasWorkIn(state: MarksState, scope: Scope, who: string): boolean {
   const isActive = (stored: Scope): boolean =>
     Object.values(workIn(state.portfolio, stored).get(who)?.activities ?? {}).includes(true);
   if ('assignment' in scope) return isActive(scope);
@@ -58,43 +47,44 @@ function hasWorkIn(state: MarksState, scope: Scope, who: string): boolean {
 const CONFLICTS = memo<readonly CellInConflict[]>();
 
 export function conflictsOf(state: MarksState, record: StudentRecord): readonly CellInConflict[] {
-  const doubted = record.parts.flatMap(({ doubt, pseudonyms }) => (doubt ? pseudonyms : []));
   const kinds = record.pseudonyms.map((who) => who[0]);
-  if (doubted.length === 0 && new Set(kinds).size === kinds.length) return [];
-  const inputs = [state.tries, state.overdue, state.term, state.assignments, doubted.length > 0 && state.portfolio];
-  return CONFLICTS([record, ...inputs], () =>
-    gradebookScopes(state).flatMap((scope) => conflictIn(state, scope, record, doubted) ?? []),
+  if (new Set(kinds).size === kinds.length && !record.parts.some(({ settled }) => settled)) return [];
+  return CONFLICTS([record, state.tries, state.overdue, state.term, state.assignments], () =>
+    gradebookScopes(state).flatMap((scope) => conflictIn(state, scope, record) ?? []),
   );
 }
 
-function conflictIn(stored: MarksState, scope: Scope, record: StudentRecord, doubted: readonly string[]) {
-  const { state, people } =
-    'assignment' in scope
-      ? workInTime(stored, scope.assignment, record)
-      : { state: stored, people: record.pseudonyms.filter(isMeetingPseudonym) };
+/** Those of a student's pseudonyms that could have work in this scope, and the state without what they handed in too late. */
+export function peopleInScope(state: MarksState, scope: Scope, record: StudentRecord) {
+  return 'assignment' in scope
+    ? workInTime(state, scope.assignment, record)
+    : { state, people: record.pseudonyms.filter(isMeetingPseudonym) };
+}
+
+function conflictIn(stored: MarksState, scope: Scope, record: StudentRecord): CellInConflict | null {
+  const { state, people } = peopleInScope(stored, scope, record);
   const isMarked =
     'assignment' in scope ||
     ticketSittings(state, scope.meeting).some((sitting) => state.term.counted?.[sitting]?.ticket !== false);
   const tries = isMarked ? people.filter((who) => hasTry(state, scope, who)) : [];
-  const inDoubt = people.filter((who) => doubted.includes(who) && hasWorkIn(state, scope, who));
+  const { counts = '', seen = [], doubted = [] } = settlementOf(record, scope) ?? {};
+  const inDoubt = people.filter((who) => doubted.includes(who));
   if (tries.length < 2 && inDoubt.length === 0) return null;
   const entries = [...new Set([...tries, ...inDoubt])];
-  const { seen = [] } = settlementOf(record, scope) ?? {};
-  return { scope, column: columnOfScope(scope), tries, entries, isFlagged: entries.some((who) => !seen.includes(who)) };
+  const isFlagged = entries.some((who) => !seen.includes(who)) || (tries.length > 1 && !tries.includes(counts));
+  return { scope, column: columnOfScope(scope), tries, entries, isFlagged };
 }
 
-export interface FlaggedCell {
-  readonly record: RecordId;
-  readonly name: string | null;
-  readonly column: ColumnId;
-}
-
-export function flaggedCells(state: MarksState, register: Register, nameOf: NameOf): readonly FlaggedCell[] {
-  return recordsIn(register).flatMap((record) =>
-    conflictsOf(state, record).flatMap(({ column, isFlagged }) =>
-      isFlagged ? { record: record.id, name: nameIn(record, nameOf), column } : [],
-    ),
-  );
+/** Notes that somebody has looked at a cell's entries. If `counts` is one of its tries, it is the one that counts from now on. */
+export function withTryChosen(
+  register: Register,
+  record: StudentRecord,
+  { scope, column, tries, entries }: CellInConflict,
+  counts: string,
+): Register {
+  const [own] = record.parts;
+  const settlement = { seen: entries, counts: tries.includes(counts) ? counts : settlementOf(record, scope)?.counts };
+  return withRecords(register, [{ ...own, settled: { ...own.settled, [column]: settlement } }]);
 }
 
 /** `sittings`: all that have been held. */
@@ -104,20 +94,18 @@ export function conflictView(
   sittings: readonly HeldSitting[],
   record: StudentRecord,
   { scope, tries, entries, isFlagged }: CellInConflict,
+  nameOf: NameOf,
 ): Conflict {
   const own = sittings.filter(({ meeting }) => 'meeting' in scope && meeting === scope.meeting);
   const { who: counted } =
     ('meeting' in scope
       ? countedVisit(state, own, record)
       : countedHomework(protocols, state, scope.assignment, record)) ?? {};
-  const order = [...(state.tries?.get(scopeKey(scope))?.keys() ?? [])];
-  const shown = entries.map((who): ConflictEntry => {
+  const shown = inOrderOfTries(state, scope, entries).map((who): ConflictEntry => {
     const start = startOfTry(state, scope, who);
-    const { doubt, precedence = 0 } = partIn(record, who) ?? {};
     return {
       who,
-      trust: start?.trust ?? (precedence < PRECEDENCE.waited ? trustIn(record, who) : 'unknown'),
-      ...(doubt && { doubt }),
+      name: nameOf(who),
       ...(start && { at: start.at }),
       ...('meeting' in scope
         ? ticketOf(state, own, record, who)
@@ -127,7 +115,7 @@ export function conflictView(
   });
   return {
     ...(isFlagged && { flagged: true }),
-    entries: shown.toSorted((a, b) => order.indexOf(a.who) - order.indexOf(b.who)),
+    entries: shown,
   };
 }
 
@@ -154,16 +142,4 @@ function homeworkOf(
   const score = terms && 'task' in terms && sheet && worksheetScore(protocols, state, terms.task, sheet);
   const { participation, understanding } = studentMarksIn(protocols, state, { assignment }, who);
   return { marks: { participation, understanding }, ...(score && { done: score.done, size: score.size }) };
-}
-
-export function deviceViews(state: MarksState, record: StudentRecord): readonly DeviceView[] {
-  const used = record.parts.filter(({ pseudonyms }) => pseudonyms.length > 0);
-  const scopes = gradebookScopes(state);
-  return [...grouped(used, (part) => [holderOf(part)]).values()].map((parts) => {
-    const pseudonyms = record.pseudonyms.filter((one) => parts.some((part) => part.pseudonyms.includes(one)));
-    const [who = ''] = pseudonyms;
-    const doubt = parts.find((part) => part.doubt)?.doubt;
-    const work = scopes.filter((scope) => pseudonyms.some((one) => hasWorkIn(state, scope, one)));
-    return { who, pseudonyms, trust: trustIn(record, who), ...(doubt && { doubt }), work: work.map(columnOfScope) };
-  });
 }

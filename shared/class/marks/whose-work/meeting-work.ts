@@ -5,16 +5,15 @@ import { NO_WORK, scopeKey, workIn, type Work } from '../../evidence/evidence.ts
 import type { Activity } from '../../base/activities.ts';
 import type { MarkPair } from '../../evidence/mark-pair.ts';
 import { isMeetingPseudonym, type Student } from '../../base/people.ts';
-import type { TicketHolder } from '../../evidence/tries.ts';
 import { hasFinalTicket, isGradedByTicket, sittingOf } from '../../meetings/sittings.ts';
 import { isGame } from '../../meetings/participation/turnout.ts';
-import type { Device } from '../../people/devices/devices.ts';
-import { partIn, partWith, recordOf, type Register, type StudentRecord } from '../../people/records/records.ts';
+import { studentOf } from '../../people/sign-in/browsers.ts';
+import { isSecondary, recordOf, type Register, type StudentRecord } from '../../people/records/records.ts';
 import { markedActivities } from '../activities.ts';
 import { participationOf } from '../../evidence/work-marks.ts';
 import type { HeldSitting } from '../meeting-column.ts';
 import { countedTry } from '../../evidence/counted-try.ts';
-import { hasTry, ticketAnswersIn } from './begun-tries.ts';
+import { hasTry } from './begun-tries.ts';
 import type { MarksState } from '../types.ts';
 
 /** A pseudonym's part in a meeting. */
@@ -43,7 +42,8 @@ export function visitsOf(sittings: readonly HeldSitting[], { pseudonyms }: Stude
   });
 }
 
-const hasWholeTicket = ({ sitting, marks }: Visit): boolean => sitting.ticket !== 'none' && hasFinalTicket(marks);
+export const hasWholeTicket = ({ sitting, marks }: Visit): boolean =>
+  sitting.ticket !== 'none' && hasFinalTicket(marks);
 
 const mostActive = (visits: readonly Visit[]): Visit | undefined =>
   visits.toSorted((a, b) => b.marks.participation - a.marks.participation)[0];
@@ -59,12 +59,11 @@ export function countedVisit(
   if (first === undefined || visits.length === 1) return first;
   const scope = { meeting: first.sitting.meeting };
   const tries = visits.filter(({ who }) => hasTry(state, scope, who)).map(({ who }) => who);
-  const progress = new Map(visits.map((visit) => [visit.who, progressOf(visit)]));
-  const tried = countedTry(state, scope, record, tries, (who) => progress.get(who) ?? 0);
-  const known = visits.filter(({ who }) => !partIn(record, who)?.unknown);
+  const tried = countedTry(state, scope, record, tries);
+  const known = visits.filter(({ who }) => !isSecondary(record, who));
   const counted = visits.find(({ who }) => who === tried) ?? mostActive(known) ?? mostActive(visits) ?? first;
 
-  // The marks come from the sitting of the try that counts, unless an unknown device's would hide what a known one did in another.
+  // The marks come from the sitting of the try that counts, unless a secondary pseudonym's would hide what the student did in another.
   const { number, marks } = counted.sitting;
   const there = record.pseudonyms.filter((who) => who in marks).map((who) => ({ who, sitting: number }));
   const elsewhere = visits.filter((one) => tried === undefined || (known.includes(one) && !known.includes(counted)));
@@ -77,16 +76,9 @@ export function countedVisit(
   return { ...counted, marks: { ...ticket, ...participationOf(pooled) }, pooled };
 }
 
-/** Orders merged students' tickets as `visitsOf` orders sittings. Participation is at most 100. */
-function progressOf(visit: Visit): number {
-  const { sitting, marks } = visit;
-  if (hasWholeTicket(visit)) return 2e6 - 1000 * sitting.number + marks.participation;
-  return (marks.partial ? 1000 * sitting.number : 0) + marks.participation;
-}
-
 /**
  * The activities of the pseudonym that does best once it is credited with all that the others did. What only the others missed is
- * left out, so an idle device lowers nothing.
+ * left out, so an idle pseudonym lowers nothing.
  */
 function pooledActivities(
   state: MarksState,
@@ -104,7 +96,7 @@ function pooledActivities(
   return pooled.toSorted((a, b) => share(b) - share(a))[0] ?? NO_WORK;
 }
 
-/** Each room has its own games, so a game on another device stands in for one that was missed. */
+/** Each room has its own games, so a game under another pseudonym stands in for one that was missed. */
 function credited(own: Work, others: readonly Work[]): Work {
   const having = ({ activities }: Work, done: boolean): readonly Activity[] =>
     (Object.keys(activities) as Activity[]).filter((one) => activities[one] === done);
@@ -157,15 +149,10 @@ export function withCurrentWork(state: MarksState, who: Student, pseudonyms: rea
 export function ticketHolderIn(state: MarksState, record: StudentRecord): Student | undefined {
   const scope = { meeting: sittingOf(state).meeting };
   const tries = record.pseudonyms.filter((who) => isMeetingPseudonym(who) && hasTry(state, scope, who));
-  return countedTry(state, scope, record, tries, (who) => ticketAnswersIn(state, state.sitting, who));
+  return countedTry(state, scope, record, tries);
 }
 
-/** The pseudonym under which a device answers the exit ticket: that of a try which it may continue, or else its own. */
-export function ticketHolderFor(state: MarksState, { held }: Pick<Device, 'held'>, student: Student): Student {
-  return ticketHolderIn(state, held) ?? student;
-}
-
-/** The student's work in the current sitting: the try that counts, and the rest of what any of their devices did. */
+/** The student's work in the current sitting: the try that counts, and the rest of what any of their pseudonyms did. */
 export function currentWorkOf(state: MarksState, record: StudentRecord): Work | undefined {
   const scope = { meeting: state.sitting };
   const pseudonyms = record.pseudonyms.filter((who) => workIn(state.portfolio, scope).has(who));
@@ -174,34 +161,29 @@ export function currentWorkOf(state: MarksState, record: StudentRecord): Work | 
   return workIn(withCurrentWork(state, who, pseudonyms).portfolio, scope).get(who);
 }
 
-const HOLDERS = memo<readonly TicketHolder[]>();
+const HOLDERS = memo<readonly Student[]>();
 
-/** One for each student in the meeting. Until they have a try, it is their latest device to arrive. */
-export function ticketHolders(state: MarksState, register: Register): readonly TicketHolder[] {
+/** For each student in the meeting, the pseudonym under which they take the exit ticket. */
+export function ticketHolders(state: MarksState, register: Register): readonly Student[] {
   return HOLDERS([state.present, register, state.tries], () => {
-    const ownerOf = (who: Student) => [recordOf(register, who) ?? who];
-    const begun = state.tries?.get(scopeKey({ meeting: sittingOf(state).meeting }))?.keys() ?? [];
-    const tries = grouped([...begun], ownerOf);
-    return [...grouped([...state.present.keys()], ownerOf)].map(([record, present]) => {
-      const hasSeveral = typeof record !== 'string' && record.pseudonyms.length > 1;
-      const counted = (hasSeveral ? ticketHolderIn(state, record) : undefined) ?? present.at(-1) ?? '';
-      return { counted, latest: tries.get(record)?.at(-1) ?? counted };
+    const holders = [...state.present.keys()].map((who) => {
+      const record = recordOf(register, who);
+      if (record === null || record.pseudonyms.length === 1) return who;
+      return ticketHolderIn(state, record) ?? studentOf(state, record) ?? who;
     });
+    return [...new Set(holders)];
   });
 }
 
 const ONE_EACH = memo<Votes>();
 const WITH_VOTES = memo<MarksState>();
 
-/** The state with one vote for each student in each round of this sitting: their last known device's to vote, or else the last's. */
+/** The state with one vote for each student in each round of this sitting. Of a merged student's votes, the last counts. */
 export function withCountedVotes<State extends MarksState>(state: State, register: Register): State {
-  const isKnown = ([who]: readonly [Student, string]): boolean => !partWith(register, who)?.unknown;
   const oneEach = (votes: Votes): Votes =>
     ONE_EACH([votes, register], () => {
       const byStudent = grouped([...votes], ([who]) => [recordOf(register, who) ?? who]);
-      return new Map(
-        [...byStudent.values()].flatMap((own) => (own.some(isKnown) ? own.filter(isKnown) : own).slice(-1)),
-      );
+      return new Map([...byStudent.values()].flatMap((own) => own.slice(-1)));
     });
   const counted = WITH_VOTES([state, register], () => ({
     ...state,

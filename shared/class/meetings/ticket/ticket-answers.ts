@@ -34,7 +34,7 @@ export interface AskedQuestion {
   readonly answer: string | null;
 }
 
-/** `holders`: each student to list, with the pseudonym under which they took the ticket. A student's devices share one. */
+/** `holders`: each student to list, with the pseudonym under which they took the ticket. */
 export function ticketGrid(
   protocols: QuestionSources,
   outline: Outline,

@@ -4,7 +4,6 @@ import { conceptsOf, type Concept, type Misconception } from '#shared/learning/q
 import { memo } from '../../base/collections.ts';
 import { workIn } from '../../evidence/evidence.ts';
 import type { Student } from '../../base/people.ts';
-import type { TicketHolder } from '../../evidence/tries.ts';
 import { ownResults, ticketContents, type OwnQuestionResult } from './ticket-contents.ts';
 import { isFinishing, ticketOf } from './ticket-quiz.ts';
 import { answersTo, answeredOrSkippedCount } from '../../evidence/quiz.ts';
@@ -30,8 +29,8 @@ export interface TicketView {
 
 const TICKETS = memo<TicketView>();
 
-/** `holders`: one for each student in the meeting. */
-export function ticketView(outline: Outline, state: MeetingsState, holders: readonly TicketHolder[]): TicketView {
+/** `holders`: for each student in the meeting, the pseudonym under which they take the ticket. */
+export function ticketView(outline: Outline, state: MeetingsState, holders: readonly Student[]): TicketView {
   const { portfolio, sitting, settings, term } = state;
   return TICKETS(
     [
@@ -47,8 +46,8 @@ export function ticketView(outline: Outline, state: MeetingsState, holders: read
   );
 }
 
-function countTickets(outline: Outline, state: MeetingsState, holders: readonly TicketHolder[]): TicketView {
-  const tickets = holders.map(({ counted }) => ticketOf(outline, state, counted));
+function countTickets(outline: Outline, state: MeetingsState, holders: readonly Student[]): TicketView {
+  const tickets = holders.map((who) => ticketOf(outline, state, who));
   const all = tickets.flatMap((quiz) => answersTo(state, quiz));
   const revisit = conceptsOf(outline).map((concept) => {
     const answers = all.filter((one) => one.concept === concept);
@@ -58,14 +57,11 @@ function countTickets(outline: Outline, state: MeetingsState, holders: readonly 
     return { concept, answered: answers.length, wrong: answers.filter(({ right }) => !right).length, misconception };
   });
   const { size, own, fixed } = ticketContents(outline, state);
-  const isOpen = (who: Student): boolean => answeredOrSkippedCount(state, ticketOf(outline, state, who)) < size;
-  // A student who has finished on a later device won't return to the try that counts.
-  const unfinished = holders.filter(({ counted, latest }) => isOpen(counted) && isOpen(latest));
+  const unfinished = tickets.filter((ticket) => answeredOrSkippedCount(state, ticket) < size);
   return {
     students: tickets.length,
     finished: tickets.length - unfinished.length,
-    finishing: unfinished.filter(({ counted }) => isFinishing(outline, state, ticketOf(outline, state, counted)))
-      .length,
+    finishing: unfinished.filter((ticket) => isFinishing(outline, state, ticket)).length,
     fixed,
     own: ownResults(own, all),
     revisit: revisit.filter(({ wrong }) => wrong > 0).toSorted((a, b) => b.wrong - a.wrong),

@@ -1,12 +1,11 @@
 /**
- * Maps campus accounts to students (ADR 56). An account is tied to a personal link, and signing in yields that link. It
+ * Maps campus accounts to students (ADR 56). An account is tied to a stored record, and signs its student in. It
  * is matched to the roster once, by the identifiers that its provider vouches for, and never by its name. An account in an
  * LMS vouches for none, so it is tied to the roster entry that has its `lmsId`, which only the instructor gives it (ADR 75).
  */
 import type { CampusUser, Joined, RecordId } from '../../base/people.ts';
 import {
   dormantRecords,
-  personalLinkOf,
   recordOf,
   recordsIn,
   withRecords,
@@ -53,10 +52,9 @@ export function recordWithLmsId(register: Register, lmsId: string | undefined): 
   return recordsIn(register).find(isTied) ?? dormantRecords(register).find(isTied) ?? null;
 }
 
-export function linkOfAccount(register: Register, { person, listing }: CampusUser): string | null {
+export function partOfAccount(register: Register, { person, listing }: CampusUser): StoredRecord | null {
   const listed = recordWithLmsId(register, listing?.lmsId);
-  if (listed !== null) return personalLinkOf(listed);
-  return [...register.stored.values()].find(({ account }) => account?.person === person)?.link ?? null;
+  return listed?.parts[0] ?? [...register.stored.values()].find(({ account }) => account?.person === person) ?? null;
 }
 
 /** Ties an LMS account to a student, who joins the roster if they aren't on it. Without `record`, they are a new student. */
@@ -92,21 +90,15 @@ export function soleMatchingRecord(register: Register, account: CampusUser): Stu
   return hasAccount(record) || record.parts.some(({ untied }) => untied) ? null : record;
 }
 
-/** Ties an account to a record. `link` becomes the record's personal link, unless it has one. */
-export function withAccount(
-  register: Register,
-  part: StoredRecord,
-  { person, label }: CampusUser,
-  link: string,
-): Register {
-  const tied = { ...part, link: part.link ?? link, account: { person, label }, untied: undefined };
+export function withAccount(register: Register, part: StoredRecord, { person, label }: CampusUser): Register {
+  const tied = { ...part, account: { person, label }, untied: undefined };
   return withoutWaiting(withRecords(register, [tied]), (one) => one.person === person);
 }
 
 /** Gives the account a record off the roster, which no upload matches by name. */
-export function withNewRecord(register: Register, account: CampusUser, link: string): Register {
+export function withNewRecord(register: Register, account: CampusUser): Register {
   const numbered = register.numbered + 1;
-  return withAccount({ ...register, numbered }, { id: `r${numbered}`, pseudonyms: [], apart: true }, account, link);
+  return withAccount({ ...register, numbered }, { id: `r${numbered}`, pseudonyms: [], apart: true }, account);
 }
 
 export function findWaitingAccount({ waiting = [] }: Register, person: string): CampusUser | null {

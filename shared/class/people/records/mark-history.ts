@@ -5,8 +5,8 @@ import { ADJUSTMENT_FIELDS, type Adjustment, type AdjustmentChanges } from './ad
 
 const MAX_CHANGES = 20;
 
-/** `settle`: looked at a flagged cell. `choose`: also chose its try. */
-type DeviceAction = 'settle' | 'choose' | 'approve' | 'move-work' | 'discard-work';
+/** What release 0.12.0 and earlier did to a student's devices. `settle`: looked at a flagged cell without choosing a try. */
+type EarlierAction = 'settle' | 'approve' | 'move-work' | 'discard-work';
 
 /** Has the fields that were changed. A note's text is left out, so that deleting the note deletes it. */
 export interface MarkChange extends Authorship, Omit<AdjustmentChanges, 'note'> {
@@ -14,7 +14,7 @@ export interface MarkChange extends Authorship, Omit<AdjustmentChanges, 'note'> 
   /** The mark that an upload gave. Null if it removed the mark. */
   readonly uploaded?: number | null;
   /** What was done to the work behind the computed mark. */
-  readonly action?: 'restart' | 'correct-key' | 'merge' | 'separate' | 'excuse' | 'unexcuse' | DeviceAction;
+  readonly action?: 'restart' | 'correct-key' | 'merge' | 'separate' | 'excuse' | 'unexcuse' | 'choose' | EarlierAction;
 }
 
 /** The column key for a change that can affect any of a student's marks. */

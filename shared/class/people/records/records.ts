@@ -5,7 +5,7 @@
 import { memo, withEntry, withoutEntry } from '../../base/collections.ts';
 import type { MovedDeadline } from '../../base/clock-gaps.ts';
 import type { ColumnId } from '../../base/columns.ts';
-import type { CampusUser, Joined, RecordId, Trust } from '../../base/people.ts';
+import type { CampusUser, Joined, RecordId } from '../../base/people.ts';
 import {
   changeAdjustment,
   combineAdjustments,
@@ -22,61 +22,45 @@ import { rosterKeysOf, type PersonDigests, type RosterEntry, type StudentKey } f
 import { changeBetween, withChange, type MarkChange, type MarkHistory } from './mark-history.ts';
 import type { Authorship } from '../team.ts';
 import { indexOfAll, reindexed, type RegisterIndex } from './register-index.ts';
+import type { StoredPin } from '../sign-in/pin.ts';
 import type { Activity } from '../../base/activities.ts';
 
-/** Who has done the work of a stored record's pseudonyms. All of it goes when the last pseudonym does. */
-export interface DeviceOwnership {
-  /** The hashes of its devices' tokens. The token with which a student arrived is in the log, and is here only with proof. */
-  readonly devices?: readonly { readonly token: string; readonly proof?: true }[] | undefined;
-  /** The stored record whose devices these are paired with. */
-  readonly holder?: RecordId | undefined;
-  /** Its devices only typed a name that was in use, or the student hasn't said that they are theirs. */
-  readonly unknown?: true | undefined;
-  /** They aren't told so, because that would show who is on the roster, or whose identifier they have guessed. */
-  readonly untold?: true | undefined;
-  /** Why its work is flagged. `unsettled`: release 0.11.0 stored it in a way that may hide a conflict. */
-  readonly doubt?: 'disowned' | 'namesake' | 'unsettled' | undefined;
-  /** Ranks the tries that it made under another name, or before tries were logged. See `PRECEDENCE`. */
-  readonly precedence?: number | undefined;
-  /** The student has shown proof, and has taken the record's work as their own. */
-  readonly confirmed?: true | undefined;
-  /** How many assignments there were when its first device came. It isn't told whom those were for, or who has missed them. */
-  readonly since?: number | undefined;
-  /** It came while the class was locked, so it gets homework but no seat. */
-  readonly lockedOut?: true | undefined;
-  /** The student from whom the instructor has taken it, and how it stood there. Giving it back restores that. */
-  readonly taken?:
-    | (Pick<DeviceOwnership, 'unknown' | 'untold' | 'doubt' | 'precedence'> & { readonly from: RecordId })
-    | undefined;
+/** A browser that is signed in as a student. */
+export interface Browser {
+  /** The hash of its token. */
+  readonly token: string;
+  /** It came by the student's link or account, so a new PIN doesn't sign it out. */
+  readonly vouched?: true;
+  /** The hashes of the tokens that earlier releases gave it for single worksheets and attempts. */
+  readonly workTokens?: readonly string[];
 }
 
-export const NO_DEVICE_OWNERSHIP: Record<keyof DeviceOwnership, undefined> = {
-  devices: undefined,
-  holder: undefined,
-  unknown: undefined,
-  untold: undefined,
-  doubt: undefined,
-  precedence: undefined,
-  confirmed: undefined,
-  since: undefined,
-  lockedOut: undefined,
-  taken: undefined,
+/** The ways in to a student, apart from their link and accounts. */
+export interface Credentials {
+  /** The oldest first. */
+  readonly browsers?: readonly Browser[] | undefined;
+  readonly pin?: StoredPin | undefined;
+  /** The student has come by their link or account. */
+  readonly verified?: true | undefined;
+}
+
+export const NO_CREDENTIALS: Record<keyof Credentials, undefined> = {
+  browsers: undefined,
+  pin: undefined,
+  verified: undefined,
 };
 
-/**
- * Of two tries, the one with the lower number counts. Release 0.11.0's choices between devices lie around `known`, and those below it
- * are the instructor's.
- */
-export const PRECEDENCE = { known: 0, waited: 1e4, unknown: 2e4, moved: 3e4, disowned: 4e4 };
-
-/** Somebody who may change marks has looked at the work of these pseudonyms in a cell, and may have chosen the try that counts. */
+/** The try that counts in a cell with several. */
 export interface Settlement {
-  readonly seen: readonly string[];
   readonly counts?: string | undefined;
+  /** The pseudonyms whose work somebody who may change marks has looked at. */
+  readonly seen: readonly string[];
+  /** Those whose work a student had put in doubt under an earlier release. It is looked at even if it is the only try. */
+  readonly doubted?: readonly string[];
 }
 
-/** Merging only sets `into` and `rank`, so that undoing it restores both records exactly. */
-export interface StoredRecord extends AdjustmentHolder, DeviceOwnership {
+/** A merged record keeps its own fields, so that undoing the merge restores both. */
+export interface StoredRecord extends AdjustmentHolder, Credentials {
   readonly pseudonyms: readonly string[];
   /** The roster entry. It is kept after the student leaves the roster, so that a later upload can tell them from a namesake. */
   readonly entry?: RosterEntry | undefined;
@@ -85,16 +69,24 @@ export interface StoredRecord extends AdjustmentHolder, DeviceOwnership {
   readonly into?: RecordId | undefined;
   /** Orders the merged records of one student. Missing if an earlier release merged it. */
   readonly rank?: number | undefined;
-  /** It was added to the record `into` for one more device, and holds nothing else. */
-  readonly added?: true | undefined;
+  /** It was stored by release 0.12.0 or earlier, and has yet to be read as today's. */
+  readonly earlier?: true | undefined;
+  /** The pseudonyms that earlier releases had for a name's later devices. Their work yields to the student's other work. */
+  readonly secondary?: readonly string[] | undefined;
+  /** The student joined while the class was locked, and so gets homework but no seat. */
+  readonly lockedOut?: true | undefined;
   /** Missing if the student counts from the start of the class. */
   readonly joined?: Joined | undefined;
   readonly settled?: Readonly<Record<ColumnId, Settlement>> | undefined;
   /** The student is known not to be the roster entry that their name suggests. */
   readonly apart?: true | undefined;
+  /** This work was done under the name of a student who has since said that it isn't theirs. */
+  readonly disowned?: true | undefined;
+  /** The instructor has said that the student is nobody on the roster, or none of their namesakes while there was no roster. */
+  readonly keptApart?: 'roster' | 'namesakes' | undefined;
   /** The secret in the student's personal link. */
   readonly link?: string | undefined;
-  /** The campus account for which signing in yields that link. */
+  /** The campus account that signs the student in. */
   readonly account?: Pick<CampusUser, 'person' | 'label'> | undefined;
   /** An earlier link had a campus account, so only the instructor can attach another. */
   readonly untied?: true | undefined;
@@ -128,10 +120,6 @@ export interface StudentRecord {
   readonly uploaded: UploadedPercents;
   readonly parts: readonly [own: StoredRecord, ...merged: StoredRecord[]];
   readonly joined?: Joined | undefined;
-  /** Only in what a device without proof may see: the assignments up to this number came before it. */
-  readonly since?: number;
-  /** Only in what an unknown device may see. */
-  readonly isUnknown?: true;
 }
 
 /** The name that was typed for a pseudonym. Null if it was deleted. */
@@ -152,10 +140,10 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly aliases: readonly { readonly who: string; readonly name: string | null }[];
   readonly merged: readonly { readonly record: RecordId; readonly name: string | null }[];
   readonly asksDeletion?: true;
-  /** Only in the answer to `records`. */
-  readonly devices?: readonly DeviceView[];
-  /** A pseudonym for each person whose devices have no proof, and so are shown nothing that the instructor enters. */
-  readonly unapproved?: readonly string[];
+  /** They have come by their link or account. */
+  readonly verified?: true;
+  /** They have joined, but have no PIN, no account and no browser, so only their personal link lets them in. */
+  readonly needsLink?: true;
   /** The labels of their campus accounts. A merged record may have several. */
   readonly accounts?: readonly string[];
   /** Overrides may have been lost, so computed marks are withheld. */
@@ -164,27 +152,6 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly adjustments?: Adjustments;
   readonly uploaded?: UploadedPercents;
 }
-
-/** A device, together with those that are paired with it. */
-export interface DeviceView {
-  /** Its first pseudonym. */
-  readonly who: string;
-  readonly pseudonyms: readonly string[];
-  readonly trust: Trust;
-  readonly doubt?: DeviceOwnership['doubt'];
-  readonly work: readonly ColumnId[];
-}
-
-export type DeviceCommand =
-  /** Says that the devices of this pseudonym are the student's own. */
-  | { readonly type: 'approve'; readonly who: string }
-  /** Lets these devices take part in a locked class. */
-  | { readonly type: 'let-in'; readonly students: readonly string[] }
-  /** Clears the flag of a cell. It is refused unless `seen` has all the work in question. */
-  | (Settlement & { readonly type: 'settle'; readonly record: RecordId; readonly column: ColumnId })
-  /** Gives this pseudonym's device, with all its work, to another student or to a new one. */
-  | { readonly type: 'move-work'; readonly record: RecordId; readonly who: string; readonly to?: RecordId }
-  | { readonly type: 'discard-work'; readonly record: RecordId; readonly who: string };
 
 const INDEXES = new WeakMap<Register['stored'], RegisterIndex>();
 
@@ -291,7 +258,7 @@ function listsOf(register: Register): Record<'records' | 'dormant', readonly Stu
 
 function joinParts(parts: StudentRecord['parts'], key: StudentKey | undefined): StudentRecord {
   const [{ id, entry }] = parts;
-  const [first] = parts.filter(({ added }) => !added).sort((a, b) => (a.joined?.at ?? 0) - (b.joined?.at ?? 0));
+  const [first] = parts.toSorted((a, b) => (a.joined?.at ?? 0) - (b.joined?.at ?? 0));
   return {
     id,
     listed: entry && key !== undefined ? { entry, key } : null,
@@ -345,20 +312,38 @@ export function recordListedAs(register: Register, entry: RosterEntry): StudentR
   return recordOf(register, linesOf(register).holders.get(entry) ?? '');
 }
 
-/** The links of merged records keep working. */
-export function recordWithLink(register: Register, link: string): StudentRecord | null {
-  return recordOf(register, indexOf(register).byLink.get(link) ?? '');
+export function partWithLink(register: Register, link: string): StoredRecord | null {
+  return register.stored.get(indexOf(register).byLink.get(link) ?? '') ?? null;
 }
 
 export function personalLinkOf({ parts }: StudentRecord): string | null {
   return parts.find(({ link }) => link !== undefined)?.link ?? null;
 }
 
+/** The part whose PIN and verification are the student's. Those of a merged record count only if the one that stayed has neither. */
+export function keyholderOf({ parts }: StudentRecord): StoredRecord {
+  return parts.find(({ pin, verified }) => pin ?? verified) ?? parts[0];
+}
+
+export const pinOf = (record: StudentRecord): StoredPin | undefined => keyholderOf(record).pin;
+
+export const isVerified = (record: StudentRecord): boolean => keyholderOf(record).verified === true;
+
+/** Whether somebody has joined as this student. */
+export const isTaken = (record: StudentRecord): boolean => record.pseudonyms.length > 0 || isVerified(record);
+
+export function isSecondary({ parts }: StudentRecord, who: string): boolean {
+  return parts.some(({ secondary }) => secondary?.includes(who));
+}
+
+function needsLink(record: StudentRecord): boolean {
+  const hasWayIn = ({ browsers = [], account, entry }: StoredRecord): boolean =>
+    browsers.length > 0 || account !== undefined || entry?.lmsId !== undefined;
+  return isTaken(record) && pinOf(record) === undefined && !record.parts.some(hasWayIn);
+}
+
 export function nameIn({ listed, parts }: Pick<StudentRecord, 'listed' | 'parts'>, nameOf: NameOf): string | null {
-  const isMerged = ({ added, into }: StoredRecord): boolean => (added ? into !== parts[0].id : into !== undefined);
-  const typed = parts
-    .toSorted((a, b) => Number(isMerged(a)) - Number(isMerged(b)))
-    .flatMap(({ pseudonyms }) => pseudonyms.flatMap((who) => nameOf(who) ?? []));
+  const typed = parts.flatMap(({ pseudonyms }) => pseudonyms.flatMap((who) => nameOf(who) ?? []));
   return listed?.entry.name ?? typed[0] ?? parts[0].entry?.name ?? null;
 }
 
@@ -378,9 +363,11 @@ export function recordViews(register: Register, nameOf: NameOf, asking: Readonly
       aliases: pseudonyms.map((who) => ({ who, name: nameOf(who) })),
       merged: parts
         .slice(1)
-        .filter((part) => !part.added && (part.pseudonyms.length > 0 || part.entry !== undefined))
+        .filter((part) => part.pseudonyms.length > 0 || part.entry !== undefined)
         .map((part) => ({ record: part.id, name: nameIn({ listed: null, parts: [part] }, nameOf) })),
       ...(pseudonyms.some((who) => asking.has(who)) && { asksDeletion: true as const }),
+      ...(isVerified(record) && { verified: true as const }),
+      ...(needsLink(record) && { needsLink: true as const }),
       ...(accounts.length > 0 && { accounts }),
       ...(isDamaged(record) && { damaged: true as const }),
     };
@@ -395,46 +382,31 @@ export function partIn(record: Pick<StudentRecord, 'parts'> | null, who: string)
   return record?.parts.find(({ pseudonyms }) => pseudonyms.includes(who)) ?? null;
 }
 
-export const holderOf = ({ holder, id }: StoredRecord): RecordId => holder ?? id;
-
-/** This part of a record, and those whose devices are paired with its own. */
-export function partsHeldWith({ parts }: StudentRecord, part: StoredRecord): readonly StoredRecord[] {
-  return parts.filter((one) => holderOf(one) === holderOf(part));
-}
-
-/** The stored records of this pseudonym's device, and of those paired with it. */
-export function partsOfDevice(register: Register, who: string): readonly StoredRecord[] {
-  const record = recordOf(register, who);
-  const part = partIn(record, who);
-  return record && part ? partsHeldWith(record, part) : [];
-}
-
 /** Sets the same fields in each of these stored records. */
-export function withFields(register: Register, parts: readonly StoredRecord[], fields: DeviceOwnership): Register {
+export function withFields(
+  register: Register,
+  parts: readonly StoredRecord[],
+  fields: Partial<StoredRecord>,
+): Register {
   return withRecords(
     register,
     parts.map((part) => ({ ...part, ...fields })),
   );
 }
 
-/** The fields of a stored record that is added to this student's for one more device. */
-export function addedTo({ id, parts }: StudentRecord): { into: RecordId; rank: number; added: true } {
-  return { into: id, rank: Math.max(...parts.map(({ rank = 0 }) => rank)) + 1, added: true };
-}
-
-/** A student who is left with no pseudonym and no line on the roster loses their record. */
+/** A student who is left with no pseudonym is signed out, and loses their record unless they are on the roster. */
 export function withoutPseudonyms(register: Register, gone: readonly string[]): Register {
   const owners = [...new Set(gone.flatMap((who) => recordOf(register, who) ?? []))];
   const remaining = (all: readonly string[]): readonly string[] => all.filter((who) => !gone.includes(who));
-  const isEmpty = ({ listed, pseudonyms }: StudentRecord): boolean =>
-    listed === null && remaining(pseudonyms).length === 0;
-  const changed = owners
-    .flatMap((owner) => owner.parts)
-    .filter(({ pseudonyms }) => remaining(pseudonyms).length < pseudonyms.length)
-    .map((part) => ({ ...part, pseudonyms: remaining(part.pseudonyms) }))
-    .map((part) => (part.pseudonyms.length === 0 ? { ...part, ...NO_DEVICE_OWNERSHIP } : part));
-  const spent = changed.filter(({ added, pseudonyms }) => added && pseudonyms.length === 0);
-  const removed = [...spent, ...owners.filter(isEmpty).flatMap((owner) => owner.parts)];
+  const isEmpty = ({ pseudonyms }: StudentRecord): boolean => remaining(pseudonyms).length === 0;
+  const changed = owners.flatMap((owner) =>
+    owner.parts.map((part) => ({
+      ...part,
+      pseudonyms: remaining(part.pseudonyms),
+      ...(isEmpty(owner) && { ...NO_CREDENTIALS, lockedOut: undefined }),
+    })),
+  );
+  const removed = owners.filter((owner) => owner.listed === null && isEmpty(owner)).flatMap(({ parts }) => parts);
   return withRecords(
     register,
     changed,
@@ -464,25 +436,39 @@ function withHistory(parts: readonly StoredRecord[], column: ColumnId, change: M
   return parts.map((part, i) => (i === 0 ? { ...part, history: withChange(part.history, column, change) } : part));
 }
 
-/** Gives each of these students a new link, and cancels their earlier ones with the accounts that were tied to them. */
-export function withNewLinks(register: Register, records: readonly StudentRecord[], newLink: () => string): Register {
-  const parts = records.flatMap((record) =>
-    record.parts.map((part) => ({
-      ...part,
-      link: part.id === record.id ? newLink() : undefined,
-      ...(part.account && { account: undefined, untied: true as const }),
-    })),
-  );
+/** Signs a student out everywhere, and cancels their PIN, their links and their campus accounts. Only `link` lets them in again. */
+export function withLinkReplaced(register: Register, record: StudentRecord, link: string): Register {
+  const parts = record.parts.map((part) => ({
+    ...part,
+    ...NO_CREDENTIALS,
+    ...(part.id === record.id ? { link, verified: keyholderOf(record).verified } : { link: undefined }),
+    ...(part.account && { account: undefined, untied: true as const }),
+  }));
   return withRecords(register, parts);
 }
 
+export interface MergeCommand {
+  readonly type: 'merge';
+  readonly from: RecordId;
+  readonly into: RecordId;
+  /** The try that counts, for each column in which both have one. */
+  readonly counts?: readonly { readonly column: ColumnId; readonly who: string }[];
+}
+
 export type RecordCommand =
-  | DeviceCommand
-  | { readonly type: 'merge'; readonly from: RecordId; readonly into: RecordId }
+  | MergeCommand
+  /** Gives a seat to these students, who joined while the class was locked. */
+  | { readonly type: 'let-in'; readonly students: readonly string[] }
+  /** Chooses the try that counts in a cell. It is refused unless `seen` has all its tries. */
+  | {
+      readonly type: 'settle';
+      readonly record: RecordId;
+      readonly column: ColumnId;
+      readonly seen: readonly string[];
+      readonly counts: string;
+    }
   /** `keep` declines a request for deletion. `restored` says that a damaged record has been entered again. */
   | { readonly type: 'unmerge' | 'delete' | 'keep' | 'restored' | 'replace-link'; readonly record: RecordId }
-  /** Gives this pseudonym a record of its own. */
-  | { readonly type: 'split'; readonly who: string }
   /** Deletes the student's work on this homework, so that they can do it again. */
   | { readonly type: 'restart'; readonly record: RecordId; readonly assignment: number }
   /** Leaves a missed activity out of the student's participation in this meeting, or counts it again. */

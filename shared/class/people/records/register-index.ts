@@ -6,7 +6,7 @@ import type { RecordId } from '../../base/people.ts';
 interface Indexed {
   readonly id: RecordId;
   readonly pseudonyms: readonly string[];
-  readonly devices?: readonly { readonly token: string }[] | undefined;
+  readonly browsers?: readonly { readonly token: string; readonly workTokens?: readonly string[] }[] | undefined;
   readonly link?: string | undefined;
   readonly into?: RecordId | undefined;
   readonly entry?: object | undefined;
@@ -42,7 +42,9 @@ export function reindexed(index: RegisterIndex, id: RecordId, before?: Indexed, 
   const isSameLine = before?.entry === after?.entry && before?.line === after?.line;
   return {
     byPseudonym: updated(index.byPseudonym, ({ pseudonyms }) => pseudonyms),
-    byToken: updated(index.byToken, ({ devices = [] }) => devices.map(({ token }) => token)),
+    byToken: updated(index.byToken, ({ browsers = [] }) =>
+      browsers.flatMap(({ token, workTokens = [] }) => [token, ...workTokens]),
+    ),
     byLink: updated(index.byLink, ({ link }) => (link === undefined ? [] : [link])),
     merged: remerged(index.merged, id, before?.into, after?.into),
     roster: isSameLine ? index.roster : {},

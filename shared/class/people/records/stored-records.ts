@@ -13,6 +13,9 @@ export const PREFIX = 'record ';
 export const WAITING = 'waiting ';
 export const LEFT_OUT_ROW_KEY = 'left out';
 
+/** Rows without this field are from release 0.12.0 or earlier. */
+const FORMAT = 2;
+
 /** A record is never changed in place, so it is serialised only once. */
 const TEXTS = new WeakMap<StoredRecord, string>();
 
@@ -24,7 +27,7 @@ export const rowsOfRegister = (register: Register): Rows => ROWS([register], () 
 function serialise({ stored, numbered, waiting = [], leftOut = [] }: Register): Rows {
   const rows = new Map(numbered === 0 ? [] : [[COUNTER_ROW_KEY, String(numbered)]]);
   for (const part of stored.values()) {
-    const text = TEXTS.get(part) ?? JSON.stringify(part);
+    const text = TEXTS.get(part) ?? JSON.stringify(part.earlier ? part : { ...part, format: FORMAT });
     TEXTS.set(part, text);
     rows.set(PREFIX + part.id, text);
   }
@@ -41,7 +44,12 @@ export function isRegisterFull(register: Register): boolean {
 }
 
 export function recordsInRows(rows: Rows): readonly StoredRecord[] {
-  return [...rows].flatMap(([row, text]) => (row.startsWith(PREFIX) ? [JSON.parse(text) as StoredRecord] : []));
+  return [...rows].flatMap(([row, text]) => (row.startsWith(PREFIX) ? [recordInRow(text)] : []));
+}
+
+function recordInRow(text: string): StoredRecord {
+  const { format, ...record } = JSON.parse(text) as StoredRecord & { readonly format?: number };
+  return format === FORMAT ? record : { ...record, earlier: true };
 }
 
 /** A quotation mark within a text is escaped, so this matches only the field. */
@@ -64,7 +72,7 @@ export function registerFromRows(rows: Rows, pseudonyms: Iterable<string>, nameO
     const label = name === null ? who : `name ${nameKey(name)}`;
     const id = matched.get(who) ?? byName.get(label) ?? `r${who}`;
     if (!matched.has(who)) byName.set(label, id);
-    const part = stored.get(id) ?? { id, pseudonyms: [], ...keyedApart(rows.get(who), name) };
+    const part = stored.get(id) ?? { id, pseudonyms: [], earlier: true, ...keyedApart(rows.get(who), name) };
     stored.set(id, { ...part, pseudonyms: [...part.pseudonyms, who] });
   }
   const numbers = known.map(({ id }) => Number(id.slice(1)) || 0);
@@ -84,7 +92,7 @@ function earlierRoster(rows: Rows): readonly StoredRecord[] {
     if (!/^r\d+$/.test(id)) return [];
     const field = (which: string): string | null => rows.get(`${id}.${which}`) ?? null;
     const entry = { name, id: field('id'), email: field('email'), username: field('username') };
-    return [{ id, pseudonyms: [], entry, line: Number(id.slice(1)) }];
+    return [{ id, pseudonyms: [], entry, line: Number(id.slice(1)), earlier: true }];
   });
 }
 

@@ -2,12 +2,13 @@
  * Matches people to student records. A name is only a label: it is matched to a record once, when somebody joins or when
  * the roster arrives, and from then on the record identifies them.
  */
-import { MAX_NAMES, isNamesake, nameKey, plainKey, sameName, withoutNumber } from '#shared/engine/room/names.ts';
+import { MAX_NAMES, nameKey, plainKey, sameName, withoutNumber } from '#shared/engine/room/names.ts';
 import { grouped, memo } from '../../base/collections.ts';
 import { hasAccount } from '../records/accounts.ts';
 import { clashesBetween } from '../records/adjustments.ts';
 import {
   dormantRecords,
+  isTaken,
   isUnusedRecord,
   personalLinkOf,
   recordListedAs,
@@ -34,8 +35,8 @@ import {
   type UploadMode,
 } from './roster.ts';
 import { withLeftOut } from './left-out.ts';
-import { mergeAsUnknown, mergeRecordInto } from '../records/merges.ts';
-import { isMeetingPseudonym, type Joined } from '../../base/people.ts';
+import { mergeRecordInto } from '../records/merges.ts';
+import type { Joined } from '../../base/people.ts';
 
 export interface RosterIndex {
   /** The entries with this name, or else those that differ from it only in accents, punctuation or word order. */
@@ -102,11 +103,6 @@ export function isSameLabel(one: string, other: string): boolean {
   return isRespelling(withoutNumber(one), withoutNumber(other));
 }
 
-/** Whether one of the record's devices has typed a name like this one. */
-export function isNameInUse(name: string, { pseudonyms }: StudentRecord, nameOf: NameOf): boolean {
-  return pseudonyms.some((who) => isSameLabel(nameOf(who) ?? '', name));
-}
-
 /** The names that people have typed. */
 export interface TypedNames {
   readonly of: NameOf;
@@ -137,13 +133,9 @@ export type IdentityMatch =
       /** The students who may be this person, the likeliest first. */
       readonly fits: readonly StudentRecord[];
       readonly isListed: boolean;
-      /** An identifier has distinguished this person from their namesakes. */
-      readonly isProven: boolean;
-      /** The student whose identifier was typed in place of a name. */
-      readonly identified: StudentRecord | null;
     };
 
-/** Works out which student is joining. A stranger sees the result, so identifiers are compared only among namesakes. */
+/** Works out which student is joining. An identifier may stand in place of a name, and tells namesakes on the roster apart. */
 export function identify(
   register: Register,
   typed: TypedNames,
@@ -153,26 +145,24 @@ export function identify(
   const holders = (entries: readonly (RosterEntry | null)[]) =>
     entries.flatMap((entry) => (entry && recordListedAs(register, entry)) ?? []);
   const called = [name, withoutNumber(name)].map(roster.called).find(({ length }) => length > 0) ?? [];
-  const settled = { is: 'settled', isListed: called.length > 0, isProven: false, identified: null } as const;
   const mustProve = called.length > 1 && called.some((entry) => identifiersOf(entry).length > 0);
   if (mustProve && identifier === undefined) return { is: 'ambiguous' };
-  if (mustProve && typeof identifier === 'string') {
-    const fits = holders(called.filter((entry) => roster.identifiedBy(identifier).includes(entry)));
-    return fits.length === 0 ? { is: 'mistaken' } : { ...settled, fits, isProven: true };
-  }
+  const isMeant = (entry: RosterEntry): boolean =>
+    typeof identifier === 'string'
+      ? roster.identifiedBy(identifier).includes(entry)
+      : identifiersOf(entry).length === 0;
+  const entries = mustProve ? called.filter(isMeant) : called;
+  if (mustProve && typeof identifier === 'string' && entries.length === 0) return { is: 'mistaken' };
 
   const uses = ({ pseudonyms }: StudentRecord, isSame: typeof sameName): boolean =>
     pseudonyms.some((who) => isSame(typed.of(who) ?? '', name));
-  // Names off the roster match as loosely as those on it, or the difference would show who is on it.
-  const isAlike = called.length === 0 && rosterOf(register).length > 0 ? isSameLabel : isNamesake;
   const users = new Set(typed.alike(name).flatMap((who) => recordOf(register, who) ?? []));
-  const others = [...users].filter((one) => (one.listed === null || called.length === 0) && uses(one, isAlike));
+  const others = [...users].filter((one) => (one.listed === null || called.length === 0) && uses(one, isSameLabel));
   // "Ann (2)" says which Ann is meant. A plain name means the roster's Ann before any other.
   const exact = withoutNumber(name) === name ? 1 : 4;
   const rank = (one: StudentRecord): number => (uses(one, sameName) ? exact : 0) + (one.listed === null ? 0 : 2);
-  const fits = [...holders(called.filter((entry) => !mustProve || identifiersOf(entry).length === 0)), ...others];
-  const [identified = null] = called.length === 0 ? holders([roster.only(name)]) : [];
-  return { ...settled, fits: fits.sort((a, b) => rank(b) - rank(a)), identified };
+  const fits = new Set([...holders(called.length > 0 ? entries : [roster.only(name)]), ...others]);
+  return { is: 'settled', isListed: called.length > 0, fits: [...fits].sort((a, b) => rank(b) - rank(a)) };
 }
 
 export function withCorrections(register: Register, corrections: readonly RosterCorrection[]): Register {
@@ -230,7 +220,7 @@ export function withRoster(
   return withEarlyComers(next, nameOf, register, apart);
 }
 
-/** Matches students who joined before their roster entry was uploaded. Exact names go first, and an entry takes one attendee. */
+/** Matches students who joined before their roster entry was uploaded. Exact names go first, and only an entry that nobody has used is matched. */
 function withEarlyComers(register: Register, nameOf: NameOf, before: Register, apart: readonly string[]): Register {
   const roster = indexRoster(rosterOf(register));
   const matches = recordsIn(register).flatMap((record) => {
@@ -242,20 +232,17 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register, a
     if (entry === undefined || others.length > 0) return [];
     return [{ record, entry, isExact: names.some((name) => sameName(name, entry.name)) }];
   });
-  const attends = ({ pseudonyms }: StudentRecord): boolean => pseudonyms.some(isMeetingPseudonym);
   return matches
     .sort((a, b) => Number(b.isExact) - Number(a.isExact))
     .reduce((now, { record, entry }) => {
       const [own] = record.parts;
       if (apart.includes(entry.lmsId ?? '')) return withRecords(now, [{ ...own, apart: true }]);
       const target = recordListedAs(now, entry);
-      if (target === null || (attends(target) && attends(record))) return now;
+      if (target === null || isTaken(target)) return now;
       // Don't merge automatically if something that the instructor entered would stop counting. Only they can accept that.
       if (clashesBetween(target, record).length > 0) return now;
       const [line] = target.parts;
-      const isBlank = isUnusedRecord(target) && line.link === undefined;
-      const isTold = isNameInUse(nameOf(record.pseudonyms[0] ?? '') ?? '', target, nameOf);
-      if (target.pseudonyms.length > 0) return mergeAsUnknown(now, record, target, isTold);
+      const isBlank = isUnusedRecord(target) && line.link === undefined && line.account === undefined;
       if (!isBlank) return mergeRecordInto(now, record, target);
       // An assignment may name a record from before this upload, so its id must still lead to the student.
       const joined = line.joined && own.joined;

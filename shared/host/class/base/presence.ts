@@ -115,13 +115,6 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     return is === 'here' || (is === 'away' && this.#leftAt.has(student));
   }
 
-  /** Dismisses this student's subscribers, because their devices were signed out. */
-  dismissStudent(student: Student): void {
-    if (!this.#isHere(student)) return;
-    this.dismiss('elsewhere', ({ who }) => who === student);
-    this.#away(student);
-  }
-
   reportOf(student: Student): Report | undefined {
     return this.#reports.get(student);
   }

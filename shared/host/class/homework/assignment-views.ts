@@ -113,9 +113,8 @@ export function assignmentCard(
 export function deadlineView(
   assignment: Assignment,
   now: number,
-  { extension: own, section = null, isProvisionalDevice }: WorkTerms,
+  { extension, section = null }: WorkTerms,
 ): DeadlineView {
-  const extension = isProvisionalDevice ? undefined : own;
   return {
     until: deadlineOf(assignment, extension, section),
     open: isOpenForStudent(assignment, now, extension, section),

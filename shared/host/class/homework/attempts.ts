@@ -2,21 +2,18 @@
  * Attempts at the assignments of a class. Each has its own room, which is reconciled like the class's other rooms. The
  * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
  */
-import type { HomeworkState } from '#shared/class/homework/types.ts';
-import type { Assignment, Attempt, Worksheet, WorkTerms } from '#shared/class/homework/homework.ts';
+import type { Assignment, Attempt, AttemptStart } from '#shared/class/homework/homework.ts';
 import type { Person } from '#shared/class/base/people.ts';
 import { isPlayed, playedIn } from '#shared/class/base/protocol.ts';
 import { assignmentIn } from '#shared/class/homework/assignments.ts';
 import { conceptsFor } from '#shared/class/homework/assignees.ts';
 import {
-  attemptByToken,
   attemptRefusal,
   attemptsAt,
   attemptToEvict,
   hasBegun,
+  lastAttempt,
   lessonOf,
-  worksheetByToken,
-  worksheetRefusal,
 } from '#shared/class/homework/attempts.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
 import { examOf, type Lesson } from '#shared/learning/lessons/lesson.ts';
@@ -32,7 +29,8 @@ import { markScene } from '#shared/learning/lessons/scene-questions.ts';
 import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
-import type { HomeworkIdentities, WorkRequest } from './identities.ts';
+import { isVerified, type StudentRecord } from '#shared/class/people/records/records.ts';
+import type { HomeworkIdentities, HomeworkIdentity, WorkRequest } from './identities.ts';
 import type { PersonalData } from '../people/personal-data.ts';
 import type { HomeworkLog } from './types.ts';
 
@@ -48,6 +46,9 @@ interface AttemptGame {
   /** The client doesn't have the lesson, so its texts go into the room's settings. */
   readonly isSent: boolean;
 }
+
+/** A full assignment still takes such a student. */
+const isExpected = (record: StudentRecord): boolean => record.listed !== null || isVerified(record);
 
 export class Attempts {
   readonly #log: HomeworkLog;
@@ -72,84 +73,80 @@ export class Attempts {
     this.#deps = deps;
   }
 
-  /** A retry with the same token, after a lost response, returns the same attempt. */
+  /** The student's unfinished attempt, which a retry after a lost response gets too. Null if they may begin another. */
+  async resume(request: AttemptRequest): Promise<Attempt | Refused | null> {
+    const found = this.#identities.find(request);
+    if ('ok' in found) return found;
+    const attempt = lastAttempt(this.#log.decided, request.assignment, found.person, request.lesson);
+    // The room of an abandoned attempt is deleted in time.
+    const room = attempt?.result === null ? await this.#deps.rooms.find(attempt.room) : null;
+    if (attempt === undefined || room === null || room.state.phase === 'over') return null;
+    const refusal = await new Promise<Refused | null>((resolve) => this.#log.writer.wait(resolve));
+    return refusal ?? this.#enter(room, attempt);
+  }
+
   async begin(request: AttemptRequest): Promise<Attempt | Refused> {
-    const { assignment: number, role, tokenHash: token } = request;
-    const { rooms, wallTime } = this.#deps;
-    if (attemptByToken(this.#log.state, token) === null) {
-      const asked = { assignment: number, role, lesson: request.lesson, at: wallTime() };
-      const refusalFor = (terms: WorkTerms) =>
-        attemptRefusal(this.#log.decided, { ...asked, ...terms, person: '', isExpected: true });
-      const expected = (await this.#identities.prepare(request, refusalFor)) ?? this.#identities.find(request);
-      if ('ok' in expected) return expected;
-      const wish = {
-        ...asked,
-        ...expected.terms,
-        person: expected.person,
-        isExpected: expected.isExpected && !hasBegun(this.#log.decided, number, expected.person),
-      };
-      if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
-      // Checks in advance, so that a refused request creates no room.
-      const reason = attemptRefusal(this.#log.decided, wish);
-      const game = this.#gameFor(request, assignmentIn(this.#log.state, number));
-      if (reason !== null || game === null) return refused(reason ?? 'unknown-assignment');
-      const { ownerTokenHash, code } = this.#log.state;
-      const { lesson, isSent } = game;
-      const settings = lessonRoomSettings(playedIn(this.#deps.protocols, lesson), examOf(lesson), isSent);
-      const room = await rooms.open(settings, { code, link: ownerTokenHash, attempt: number });
-      // Somebody else may have taken the last free attempt meanwhile.
-      if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
-      // Somebody else may also have taken the name or the next pseudonym.
-      const found = this.#identities.find(request);
-      if ('ok' in found) return found;
-      const { person, device, by } = found;
-      const refusal = await this.#identities.start(found, {
-        type: 'attempt',
-        ...wish,
-        person,
-        device,
-        by,
-        token,
-        room: room.code,
-      });
-      if (refusal !== null) return refusal;
-    }
-    const attempt = attemptByToken(this.#log.state, token);
-    const room = attempt === null ? null : await rooms.find(attempt.room);
-    if (attempt === null || room === null) return refused('moved');
-    await this.#identities.storeName(attempt.person, request);
-    // The token may have been revoked meanwhile.
-    if (attemptByToken(this.#log.state, token) === null) return refused('bad-token');
+    const { assignment: number, role } = request;
+    const { rooms, wallTime, ids } = this.#deps;
+    const asked = { assignment: number, role, lesson: request.lesson, at: wallTime() };
+    const wishOf = ({ person, terms, record }: HomeworkIdentity) => ({
+      ...asked,
+      ...terms,
+      person,
+      isExpected: isExpected(record) && !hasBegun(this.#log.decided, number, person),
+    });
+    const expected = this.#identities.find(request);
+    if ('ok' in expected) return expected;
+    const last = lastAttempt(this.#log.decided, number, expected.person, request.lesson);
+    if (request.lesson !== undefined && !this.#log.decided.worksheets.get(number)?.has(expected.person))
+      return refused('no-worksheet');
+    // Checks in advance, so that a refused request creates no room.
+    const reason = this.#refusalAfterMakingRoom(wishOf(expected));
+    const game = this.#gameFor(request, assignmentIn(this.#log.state, number));
+    if (reason !== null || game === null) return refused(reason ?? 'unknown-assignment');
+    const { ownerTokenHash, code } = this.#log.state;
+    const { lesson, isSent } = game;
+    const settings = lessonRoomSettings(playedIn(this.#deps.protocols, lesson), examOf(lesson), isSent);
+    const room = await rooms.open(settings, { code, link: ownerTokenHash, attempt: number });
+    // Meanwhile, somebody else may have taken the next pseudonym, or another of the student's browsers may have begun.
+    const found = this.#identities.find(request);
+    if ('ok' in found) return found;
+    if (lastAttempt(this.#log.decided, number, found.person, request.lesson)?.room !== last?.room)
+      return (await this.resume(request)) ?? refused('moved');
+    this.#refusalAfterMakingRoom(wishOf(found));
+    const command = { type: 'attempt', ...wishOf(found), token: ids.session(), room: room.code } as const;
+    const refusal = await this.#identities.start(found, command);
+    const attempt = this.#log.state.attempts.get(room.code);
+    return refusal ?? (attempt === undefined ? refused('moved') : this.#enter(room, attempt));
+  }
+
+  async #enter(room: Room, attempt: Attempt): Promise<Attempt | Refused> {
+    await this.#identities.storeName(attempt.person);
     return (await this.settle(room, attempt)) ?? attempt;
   }
 
-  /** Begins or continues a worksheet. A retry with the same token returns the same one. */
-  async beginWorksheet(request: WorkRequest): Promise<Worksheet | Refused> {
-    const { assignment, tokenHash: token } = request;
-    if (worksheetByToken(this.#log.state, assignment, token) === null) {
-      const at = this.#deps.wallTime();
-      const refusalFor = (terms: WorkTerms) =>
-        worksheetRefusal(this.#log.decided, { assignment, at, ...terms, person: '', isExpected: true });
-      const found = (await this.#identities.prepare(request, refusalFor)) ?? this.#identities.find(request);
-      if ('ok' in found) return found;
-      const command = {
-        type: 'begin-worksheet',
-        assignment,
-        person: found.person,
-        ...(found.device && { device: found.device }),
-        by: found.by,
-        isExpected: found.isExpected,
-        token,
-        at,
-        concepts: conceptsFor(this.#log.decided, assignment, found.held),
-        ...found.terms,
-      } as const;
-      const refusal = await this.#identities.start(found, command);
-      if (refusal !== null) return refusal;
-    }
-    const sheet = worksheetByToken(this.#log.state, assignment, token);
-    if (sheet !== null) await this.#identities.storeName(sheet.person, request);
-    return sheet ?? refused('moved');
+  #refusalAfterMakingRoom(wish: AttemptStart): ReturnType<typeof attemptRefusal> {
+    if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(wish.assignment);
+    return attemptRefusal(this.#log.decided, wish);
+  }
+
+  /** Does nothing if the student has a worksheet. */
+  async beginWorksheet(request: WorkRequest): Promise<Refused | null> {
+    const found = this.#identities.find(request);
+    if ('ok' in found) return found;
+    const { assignment } = request;
+    const { person, record, terms } = found;
+    const refusal = await this.#identities.start(found, {
+      type: 'begin-worksheet',
+      assignment,
+      person,
+      isExpected: isExpected(record),
+      at: this.#deps.wallTime(),
+      concepts: conceptsFor(this.#log.decided, assignment, record),
+      ...terms,
+    });
+    if (refusal === null) await this.#identities.storeName(person);
+    return refusal;
   }
 
   /** Reconciles the room with the attempt, and starts its game once everyone is there. */
@@ -204,16 +201,6 @@ export class Attempts {
   rekey(link: string): void {
     for (const { room } of this.#log.state.attempts.values())
       this.#deps.rooms.running(room)?.classControl.rekeyHost(link);
-  }
-
-  /** Closes the rooms of attempts to their earlier tokens. Rooms that are not in memory are updated when they are loaded. */
-  revoke(before: HomeworkState): void {
-    const { attempts, members } = this.#log.state;
-    for (const { room, token } of attempts.values()) {
-      if ((before.attempts.get(room)?.token ?? token) === token) continue;
-      for (const member of members.get(room)?.keys() ?? [])
-        this.#deps.rooms.running(room)?.classControl.rekey(member, token);
-    }
   }
 
   /** Deletes this person's name from the rooms of their attempts. */

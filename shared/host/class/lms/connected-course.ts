@@ -1,5 +1,5 @@
 /** The course that a running class is connected to, and its teachers who wait. Neither is in the log, so no copy of the class has them. */
-import type { Course, WaitingTeacher } from '#shared/class/lms/course.ts';
+import type { Course, CourseEntrance, WaitingTeacher } from '#shared/class/lms/course.ts';
 import type { Register } from '#shared/class/people/records/records.ts';
 import { MAX_COLLEAGUES } from '#shared/class/people/team.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
@@ -10,6 +10,8 @@ import { classOfCourseStream, courseStream, scoresStream } from '../../base/stre
 import type { ClassPresence } from '../base/presence.ts';
 import type { PeopleLog } from '../people/types.ts';
 import { forgetScores } from './stored-scores.ts';
+import { joiningRuleOf } from '#shared/class/people/sign-in/joining.ts';
+import { isSameJson } from '#shared/wire/json-patch.ts';
 
 type Rows = ReadonlyMap<string, string>;
 
@@ -55,6 +57,15 @@ export class ConnectedCourse {
     return courseIn(this.#rows);
   }
 
+  get isConnected(): boolean {
+    return this.#rows.has(COURSE);
+  }
+
+  get entrance(): CourseEntrance | undefined {
+    const { title, lms, address } = this.current ?? {};
+    return title === undefined ? undefined : { title, ...(lms && { lms }), ...(address && { address }) };
+  }
+
   get teachers(): readonly WaitingTeacher[] {
     return [...this.#rows].flatMap(([row, text]) =>
       row.startsWith(TEACHER) ? [JSON.parse(text) as WaitingTeacher] : [],
@@ -62,11 +73,11 @@ export class ConnectedCourse {
   }
 
   get view(): DashboardView['course'] {
-    const { current } = this;
-    return current === null ? undefined : { title: current.title, teachers: this.teachers.length };
+    const { entrance } = this;
+    return entrance && { ...entrance, teachers: this.teachers.length };
   }
 
-  /** Connecting the same course again stores its current title and addresses. */
+  /** From now on, nobody may join under a new name. Connecting the same course again only stores its current title and addresses. */
   connect(course: Course): Promise<Refused | null> {
     const { code } = this.#log;
     return this.#inTurn(async () => {
@@ -75,16 +86,30 @@ export class ConnectedCourse {
       if (current !== null && current.key !== course.key) return refused('class-connected', { title: current.title });
       const holder = await classOfCourse(this.#store, course.key);
       if ((holder.code ?? code) !== code) return refused('course-taken');
-      const refusal = await this.#set(COURSE, course);
+      const refusal = await this.#set(COURSE, { ...course, address: course.address ?? current?.address });
       if (refusal !== null || holder.code === code) return refusal;
       const claim = { stream: classOfCourseStream(course.key), after: holder.length, lines: [JSON.stringify(code)] };
       const [result] = await this.#store.commit([{ ...claim, commands: [] }]);
-      return result === 'kept' ? null : ((await this.#set(COURSE, null)) ?? refused('course-taken'));
+      if (result === 'kept') return this.#log.record({ type: 'joining-set', joining: 'nobody' });
+      return (await this.#set(COURSE, null)) ?? refused('course-taken');
     });
   }
 
+  /** Stores what leads students to the course. A student's launch changes nothing else. */
+  setEntrance(entrance: Pick<CourseEntrance, 'lms' | 'address'>): Promise<Refused | null> {
+    return this.#inTurn(async () => {
+      const { current } = this;
+      return current === null ? refused('no-course') : this.#set(COURSE, { ...current, ...entrance });
+    });
+  }
+
+  /** Who may join stays as it is. */
   disconnect(): Promise<Refused | null> {
-    return this.#inTurn(() => this.#write(new Map(), () => removeCourse(this.#store, this.#log.code)));
+    return this.#inTurn(async () => {
+      const joining = joiningRuleOf(this.#log.decided, this.isConnected);
+      const refusal = await this.#log.record({ type: 'joining-set', joining });
+      return refusal ?? this.#write(new Map(), () => removeCourse(this.#store, this.#log.code));
+    });
   }
 
   addTeacher(teacher: WaitingTeacher): Promise<Refused | null> {
@@ -101,7 +126,7 @@ export class ConnectedCourse {
 
   /** Deletes the scores of the accounts that no record has any more. */
   async forgetGone(before: Register, after: Register): Promise<void> {
-    if (before.stored === after.stored || !this.#rows.has(COURSE)) return;
+    if (before.stored === after.stored || !this.isConnected) return;
     const accountsIn = ({ stored }: Register) => [...stored.values()].flatMap(({ entry }) => entry?.lmsId ?? []);
     const kept = new Set(accountsIn(after));
     for (const lmsId of accountsIn(before))
@@ -110,7 +135,7 @@ export class ConnectedCourse {
 
   async #set(row: string, value: Course | WaitingTeacher | null): Promise<Refused | null> {
     const text = value === null ? undefined : JSON.stringify(value);
-    if (text === this.#rows.get(row)) return null;
+    if (isSameJson(JSON.parse(text ?? 'null'), JSON.parse(this.#rows.get(row) ?? 'null'))) return null;
     const rows = new Map(this.#rows);
     if (text === undefined) rows.delete(row);
     else rows.set(row, text);

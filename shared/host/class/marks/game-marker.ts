@@ -231,7 +231,7 @@ export class GameMarker {
     const attempt = attempts.get(room.code);
     const lesson = attempt && lessonOf(this.#log.decided, attempt);
     if (!attempt || !lesson) return [];
-    const { person: who, role, at, by } = attempt;
+    const { person: who, role, at } = attempt;
     const protocol = playedIn(this.#deps.protocols, lesson);
     const [own = NOBODY] = evidenceInGame(protocol, record, room.aids, lesson.decisions ?? []).values();
     const replies = protocol.teaching.marking.repliesIn?.(record, role, lesson, room.replies);
@@ -239,7 +239,7 @@ export class GameMarker {
     const acted = hasActed(protocol, role, record);
     const isTry = acted && evidence.length > 0 && !hasEvidence(workIn(portfolio, scope).get(who));
     return [
-      ...(isTry && by ? [{ type: 'try-begun', scope, who, at, trust: by.trust, record: by.record } as const] : []),
+      ...(isTry ? [{ type: 'try-begun', scope, who, at } as const] : []),
       ...(isTry ? [{ type: 'observed', scope, who, evidence } as const] : []),
       { type: 'participated', scope, who: [who], activity: 'homework', done: acted },
       { type: 'participated', scope, who: [who], activity: 'homework end', done: acted && !own.leftEarly },

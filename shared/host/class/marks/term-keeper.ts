@@ -65,9 +65,9 @@ export class TermTracker {
     const { decided } = this.#log;
     const presence = this.#presence;
     if (decided.agenda.since !== null) return;
-    // Before the first meeting, students can visit from home only through personal links.
+    // Before the first meeting, students can visit from home only through links and accounts.
     const hasLinks = (): boolean =>
-      [...this.#personalData.register.stored.values()].some(({ link }) => link !== undefined);
+      [...this.#personalData.register.stored.values()].some(({ link, verified }) => link ?? verified);
     if (decided.sitting === 1 && !hasLinks()) return;
     const students = [...decided.present].flatMap(([student, { place }]) =>
       place === null && !presence.wasJustHere(student) ? [student] : [],

@@ -1,44 +1,27 @@
-/**
- * Carries out the changes to students' records that also concern the log or the rooms. The log is always
- * written first, so a crash in between never leaves access that the instructor has withdrawn.
- */
+/** Carries out the changes to students' records that also concern the log or the rooms. The log is always written first. */
 import type { PeopleInternalCommand, PeopleState, PeopleEvent } from '#shared/class/people/types.ts';
 import type { RecordId, Student } from '#shared/class/base/people.ts';
 import { digestOf } from '#shared/class/base/digest.ts';
 import { rosterEffect } from '#shared/class/people/roster/roster-effect.ts';
 import { isIdentifierOf, withCorrections, withRoster } from '#shared/class/people/roster/identify.ts';
 import { withAccountsLeftOut } from '#shared/class/people/roster/left-out.ts';
-import { isStudent, studentByToken } from '#shared/class/people/students.ts';
+import { isStudent } from '#shared/class/people/students.ts';
 import {
-  partIn,
   personalLinkOf,
   recordOf,
   recordsIn,
-  withNewLinks,
+  withLinkReplaced,
   withRecords,
   type Register,
   type StudentRecord,
 } from '#shared/class/people/records/records.ts';
 import { UNLISTED, type RosterUpload, type StudentKey } from '#shared/class/people/roster/roster.ts';
-import { MAX_NAMES, sameName, withoutNumber } from '#shared/engine/room/names.ts';
+import { MAX_NAMES, sameName } from '#shared/engine/room/names.ts';
 import { refused, type Refused, type WireRefusal } from '#shared/wire/refusal.ts';
 import type { PersonalData } from './personal-data.ts';
-import type { ClassDeps } from '../base/deps.ts';
-import {
-  isConfirmed,
-  linksIn,
-  REVOKED,
-  withoutDevices,
-  type DeviceLookup,
-} from '#shared/class/people/devices/devices.ts';
-import {
-  mergeRecordInto,
-  mergeRecords,
-  separatePseudonym,
-  withWorkMoved,
-} from '#shared/class/people/records/merges.ts';
 import type { PeopleHooks } from './types.ts';
 import type { ClassLog } from '../base/log.ts';
+import { mergeRecords, withWorkDetached } from '#shared/class/people/records/merges.ts';
 
 type EnrolmentLog<Command> = ClassLog<PeopleState, PeopleEvent, PeopleInternalCommand | Command>;
 
@@ -49,13 +32,11 @@ export class Enrolment<Command = never> {
   readonly #log: EnrolmentLog<Command>;
   readonly #personalData: PersonalData;
   readonly #hooks: PeopleHooks;
-  readonly #deps: ClassDeps;
 
-  constructor(log: EnrolmentLog<Command>, personalData: PersonalData, hooks: PeopleHooks, deps: ClassDeps) {
+  constructor(log: EnrolmentLog<Command>, personalData: PersonalData, hooks: PeopleHooks) {
     this.#log = log;
     this.#personalData = personalData;
     this.#hooks = hooks;
-    this.#deps = deps;
   }
 
   /**
@@ -79,26 +60,15 @@ export class Enrolment<Command = never> {
   }
 
   /** Numbers the name of pseudonyms that have left a record, so that its student can have the plain one. */
-  async yieldName(pseudonyms: readonly string[]): Promise<void> {
-    const label = this.#personalData.of(pseudonyms[0] ?? '');
-    if (label === null) return;
-    const numbered = this.#personalData.numbered(label);
+  async yieldName(pseudonyms: readonly string[], name: string): Promise<void> {
+    const numbered = this.#personalData.numbered(name);
     for (const who of pseudonyms) await this.rename(who, numbered);
   }
 
-  /** Drops the number from the name of pseudonyms that have joined their record, unless another student has that name. */
-  async takeName(pseudonyms: readonly string[]): Promise<void> {
-    for (const who of pseudonyms) {
-      const label = this.#personalData.of(who);
-      if (label !== null) await this.rename(who, this.#personalData.labelFor(who, withoutNumber(label)));
-    }
-  }
-
-  /** Takes a pseudonym's student off the roster, and deletes their identifiers and their account. An unknown device's doesn't. */
+  /** Takes a pseudonym's student off the roster, and deletes their identifiers and their account. */
   unlist(who: string): Promise<void> {
     return this.#personalData.change((register) => {
-      const record = recordOf(register, who);
-      const parts = record === null || partIn(record, who)?.unknown ? [] : record.parts;
+      const parts = recordOf(register, who)?.parts ?? [];
       return withRecords(
         withAccountsLeftOut(register, parts),
         parts.map((part) => ({ ...part, entry: undefined, line: undefined, account: undefined })),
@@ -106,24 +76,18 @@ export class Enrolment<Command = never> {
     });
   }
 
-  /** Matches a pseudonym to a roster entry. A student who wasn't on the roster moves to that entry with all their work. */
+  /** Moves a pseudonym's student to a roster entry, or off the roster, with all their work. */
   async match(who: string, key: StudentKey, name: string): Promise<Refused | null> {
-    const own = this.#personalData.recordOf(who);
     const target = recordsIn(this.#personalData.register).find(({ listed }) => listed?.key === key);
     if (key !== UNLISTED && target === undefined) return refused('not-on-roster', { name });
-    if (target === undefined) return own?.listed === null ? null : this.#separate(who);
-    if (own === null || own.id === target.id) return null;
-    if (partIn(own, who)?.unknown)
-      return this.edit((register) =>
-        withWorkMoved(register, who, recordOf(register, target.id), this.#hooks.joinedNow()),
-      );
-    if (own.listed === null) return this.merge(own.id, target.id);
-    // It gets a stored record of its own there, so that its device isn't shown the other student's work.
-    return this.edit((register) => {
-      const apart = separatePseudonym(register, who, this.#hooks.joinedNow());
-      const moved = recordOf(apart, who);
-      const into = recordOf(apart, target.id);
-      return moved && into ? mergeRecordInto(apart, moved, into) : register;
+    const now = this.#hooks.joinedNow();
+    return this.tryEdit((before) => {
+      const own = recordOf(before, who);
+      if (own === null || own.id === target?.id) return before;
+      const register = own.listed === null ? before : withWorkDetached(before, own, { joined: own.joined ?? now });
+      const from = recordOf(register, who);
+      const into = recordOf(register, target?.id ?? '');
+      return from && into ? mergeRecords(register, from, into) : register;
     });
   }
 
@@ -155,10 +119,11 @@ export class Enrolment<Command = never> {
     newLink: () => string,
   ): Promise<readonly { readonly record: RecordId; readonly link: string }[] | Refused> {
     const lacking = (register: Register) => recordsIn(register).filter((record) => personalLinkOf(record) === null);
+    const linked = ({ parts: [own] }: StudentRecord) => ({ ...own, link: newLink() });
     const isComplete = lacking(this.#personalData.register).length === 0;
     const refusal = isComplete
       ? null
-      : await this.edit((register) => withNewLinks(register, lacking(register), newLink));
+      : await this.edit((register) => withRecords(register, lacking(register).map(linked)));
     return (
       refusal ??
       recordsIn(this.#personalData.register).flatMap((record) => {
@@ -168,100 +133,33 @@ export class Enrolment<Command = never> {
     );
   }
 
-  async replaceLink(id: RecordId, newLink: () => string): Promise<Refused | null> {
-    const signOut = () => ({ type: 'signed-out', people: this.#personalData.recordOf(id)?.pseudonyms ?? [] }) as const;
-    const record = this.#personalData.recordOf(id);
-    // Whoever had the link could pair other devices, so all of them are signed out if it was ever used.
-    const isUsed = record !== null && isConfirmed(this.#personalData.deviceLookup(), record);
-    const edit: Edit = (register) => {
-      const relinked = withNewLinks(register, [recordOf(register, id) ?? []].flat(), newLink);
-      return isUsed ? withoutDevices(relinked, id) : relinked;
-    };
-    const revoked = isUsed ? this.#revoke(record.pseudonyms) : [];
-    // The old link worked until the new one was stored.
-    return (await this.edit(edit, ...revoked, signOut())) ?? this.#log.record(signOut());
-  }
-
-  /** No record says which device opened a worksheet or attempt, so all the student's devices are signed out. */
-  async split({ id }: StudentRecord, who: string): Promise<Refused | null> {
-    const signOut = () =>
-      ({
-        type: 'signed-out',
-        people: [...new Set([who, ...(this.#personalData.recordOf(id)?.pseudonyms ?? [])])],
-      }) as const;
-    const edit: Edit = (register) => separatePseudonym(withoutDevices(register, who), who, this.#hooks.joinedNow());
-    // The device may begin homework until its token is revoked.
-    return (await this.edit(edit, ...this.#revoke([who]), signOut())) ?? this.#log.record(signOut());
-  }
-
-  /** Replaces the tokens with which these students arrived. Each new value differs, so that their rooms dismiss every device. */
-  #revoke(pseudonyms: readonly string[]): readonly PeopleInternalCommand[] {
-    return pseudonyms
-      .filter((who) => isStudent(this.#log.decided, who))
-      .map((student) => ({ type: 'rekey', student, token: REVOKED + this.#deps.ids.session() }));
-  }
-
-  #separate(who: string): Promise<Refused | null> {
-    return this.edit((register) => separatePseudonym(register, who, this.#hooks.joinedNow()));
-  }
-
-  async merge(from: RecordId, into: RecordId): Promise<Refused | null> {
-    const taken = [from, into].flatMap(
-      (id) => this.#personalData.recordOf(id)?.parts.filter((part) => part.taken) ?? [],
-    );
-    const refusal = await this.tryEdit(({ register }) => {
-      const one = recordOf(register, from);
-      const other = recordOf(register, into);
-      return one === null || other === null ? 'unknown-student' : mergeRecords(register, one, other);
+  replaceLink(id: RecordId, link: string): Promise<Refused | null> {
+    return this.tryEdit((register) => {
+      const record = recordOf(register, id);
+      return record === null ? 'unknown-student' : withLinkReplaced(register, record, link);
     });
-    if (refusal === null) await this.takeName(taken.flatMap(({ pseudonyms }) => pseudonyms));
-    return refusal;
   }
 
   /** An edit that may be refused. Edits are queued, so it is decided again on the register that it finally meets. */
-  async tryEdit(
-    decide: (lookup: DeviceLookup) => Register | WireRefusal,
-    ...first: readonly PeopleInternalCommand[]
-  ): Promise<Refused | null> {
+  async tryEdit(decide: (register: Register) => Register | WireRefusal): Promise<Refused | null> {
     let refusal = null as Refused | null;
     const edit: Edit = (register) => {
-      const outcome = decide({ ...this.#personalData.deviceLookup(this.#log.decided), register });
+      const outcome = decide(register);
       refusal = typeof outcome === 'string' ? refused(outcome) : null;
       return typeof outcome === 'string' ? register : outcome;
     };
     edit(this.#personalData.register);
     if (refusal !== null) return refusal;
-    return (await this.edit(edit, ...first)) ?? refusal;
+    return (await this.edit(edit)) ?? refusal;
   }
 
   /** Every edit writes to the log, which counts as use and reveals if another server has taken the class over. */
   async edit(edit: Edit, ...first: readonly (PeopleInternalCommand | Command)[]): Promise<Refused | null> {
-    const before = this.#personalData.register;
-    const commands = [...first, ...this.#revocations(before, edit(before))];
-    const refusal = await this.#record(commands.length > 0 ? commands : [{ type: 'visited' }]);
-    if (refusal !== null) return refusal;
-    await this.#personalData.change(edit);
-    // Somebody may have signed in during the writes.
-    return this.#record(this.#revocations(before, this.#personalData.register));
-  }
-
-  async #record(commands: readonly (PeopleInternalCommand | Command)[]): Promise<Refused | null> {
-    for (const command of commands) {
+    for (const command of first.length > 0 ? first : [{ type: 'visited' } as const]) {
       const refusal = await this.#log.record(command);
       if (refusal !== null) return refusal;
     }
+    await this.#personalData.change(edit);
     return null;
-  }
-
-  /** Signs out everyone whose token is a link that will no longer be their own. */
-  #revocations(before: Register, next: Register): readonly PeopleInternalCommand[] {
-    const { decided } = this.#log;
-    const isSame = (one: Register, id: RecordId, student: Student): boolean =>
-      one.stored.get(id)?.link === before.stored.get(id)?.link && recordOf(one, id) === recordOf(one, student);
-    return [...linksIn({ ...this.#personalData.deviceLookup(decided), register: before })].flatMap(([token, id]) => {
-      const student = studentByToken(decided, token);
-      const isLost = student !== null && recordOf(next, student) !== null && !isSame(next, id, student);
-      return isLost ? this.#revoke([student]) : [];
-    });
   }
 }

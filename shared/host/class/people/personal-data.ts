@@ -4,6 +4,7 @@ import { identify, type IdentityMatch, type SelfIdentification } from '#shared/c
 import {
   isDamaged,
   nameIn,
+  pinOf,
   recordOf,
   recordsIn,
   rosterOf,
@@ -28,11 +29,10 @@ import { COLLEAGUE_ID } from '#shared/class/people/team.ts';
 import type { Section } from '#shared/class/base/sections.ts';
 import { sectionOf, sectionsIn } from '#shared/class/people/sections.ts';
 import { withFirstSections } from '#shared/class/people/roster/first-sections.ts';
-import { deviceIn, isProvisional, type Device, type DeviceLookup } from '#shared/class/people/devices/devices.ts';
-import { withNewcomer, type Newcomer } from '#shared/class/people/devices/newcomers.ts';
-import { withEarlierDevices } from '#shared/class/people/devices/earlier-devices.ts';
 import { NameIndex } from './typed-names.ts';
 import type { PeopleLog, PeopleHooks } from './types.ts';
+import { signedInWith, studentOf, type SignedIn } from '#shared/class/people/sign-in/browsers.ts';
+import { withNewcomer, type Newcomer } from '#shared/class/people/sign-in/joining.ts';
 
 export interface StoredPersonalData {
   /** By pseudonym. */
@@ -111,7 +111,7 @@ export class PersonalData {
     this.#deps = deps;
     this.#rows = roster;
     const stored = registerFromRows(roster, pseudonymsIn(state, hooks.homeworkPseudonyms()), this.of);
-    this.#register = withEarlierDevices(withFirstSections(state, stored), this.of);
+    this.#register = hooks.upgrade(withFirstSections(state, stored), this.of);
     this.#changes = deps.wallTime();
     // The server may have stopped between logging a deletion and erasing the names.
     const overdue = [...state.deleted].filter((who) => names.has(who) || this.recordOf(who) !== null);
@@ -139,26 +139,15 @@ export class PersonalData {
     return recordOf(this.#register, handle);
   }
 
-  /** What devices are looked up in. With `decided`, it includes the arrivals that are still being stored. */
-  deviceLookup(): DeviceLookup;
-  deviceLookup<State extends PeopleState>(state: State): DeviceLookup<State>;
-  deviceLookup(state = this.#log.state): DeviceLookup {
-    return { state, register: this.#register, tokenHash: this.#deps.ids.tokenHash };
+  signedInWith(tokenHash: string): SignedIn | null {
+    return signedInWith(this.#log.state, this.#register, tokenHash);
   }
 
-  deviceWith(tokenHash: string): Device | null {
-    return deviceIn(this.deviceLookup(), tokenHash);
-  }
-
-  /** What a device is called. Only proof gets the roster's spelling. */
-  nameOfDevice({ student, held, record, hasProof }: Device): string | null {
-    const typed = this.of(student ?? held.pseudonyms[0] ?? '');
-    return typed ?? (hasProof ? nameIn(record, this.of) : null);
-  }
-
-  /** The `provisional` field of an answer to this device. */
-  provisionalField(device: Device | null): { readonly provisional?: true } {
-    return isProvisional(device?.part) && !device?.hasProof ? { provisional: true } : {};
+  /** What a student is called on their own pages: the name under which they joined, unless a merge has given them another. */
+  nameOf(record: StudentRecord): string | null {
+    const { pseudonyms } = record.parts[0];
+    const student = studentOf(this.#log.decided, record);
+    return this.of(pseudonyms.find((who) => who === student) ?? pseudonyms[0] ?? '') ?? nameIn(record, this.of);
   }
 
   get sections(): readonly Section[] {
@@ -197,21 +186,18 @@ export class PersonalData {
     return free === name ? name : (earlier ?? free);
   }
 
-  /** The first free numbered form of a name that is in use. */
+  /** The first free numbered form of a name. */
   numbered(name: string): string {
-    return uniqueName(
-      name,
-      this.typed.alike(name).flatMap((who) => this.of(who) ?? []),
-    );
+    return uniqueName(name, [name, ...this.typed.alike(name).flatMap((who) => this.of(who) ?? [])]);
   }
 
   /** Gives a pseudonym its record and its name in memory. `set` stores them. */
   reserve(who: string, newcomer: Newcomer): void {
     const own = this.recordOf(who);
     // A server may have stopped after storing the record, but before storing the name.
-    const isPlaced = own !== null && (own.listed !== null || own.pseudonyms.length > 1);
+    const isPlaced = own !== null && (own.listed !== null || own.pseudonyms.length > 1 || pinOf(own) !== undefined);
     if (!isPlaced) this.#register = withNewcomer(this.#register, who, newcomer);
-    this.typed.set(who, this.labelFor(who, newcomer.name));
+    this.typed.set(who, newcomer.name && this.labelFor(who, newcomer.name));
   }
 
   release(who: string): void {

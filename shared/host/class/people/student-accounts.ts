@@ -2,7 +2,7 @@
 import {
   soleMatchingRecord,
   hasAccount,
-  linkOfAccount,
+  partOfAccount,
   recordWithLmsId,
   withListing,
   findWaitingAccount,
@@ -12,14 +12,7 @@ import {
   withWaiting,
 } from '#shared/class/people/records/accounts.ts';
 import type { CampusUser, RecordId } from '#shared/class/base/people.ts';
-import {
-  recordOf,
-  recordWithLink,
-  rosterOf,
-  withNewLinks,
-  withRecords,
-  type Register,
-} from '#shared/class/people/records/records.ts';
+import { recordOf, rosterOf, withRecords, type Register } from '#shared/class/people/records/records.ts';
 import { MAX_NAMES, tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
@@ -28,12 +21,12 @@ import type { PersonalData } from './personal-data.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import type { Admission } from './admission.ts';
-import type { PeopleLog } from './types.ts';
+import type { PeopleHooks } from './types.ts';
 
 type WaitingCommand = NonNullable<Requests['waitingAccounts']['command']>;
 
 export class StudentAccounts {
-  readonly #log: PeopleLog;
+  readonly #hooks: PeopleHooks;
   readonly #personalData: PersonalData;
   readonly #enrolment: Enrolment;
   readonly #admission: Admission;
@@ -41,23 +34,27 @@ export class StudentAccounts {
   /** Serialises the decisions, because two instructors may decide on the same account at once. */
   readonly #inTurn = oneAtATime();
 
-  constructor(log: PeopleLog, personalData: PersonalData, enrolment: Enrolment, admission: Admission, deps: ClassDeps) {
-    this.#log = log;
+  constructor(
+    hooks: PeopleHooks,
+    personalData: PersonalData,
+    enrolment: Enrolment,
+    admission: Admission,
+    deps: ClassDeps,
+  ) {
+    this.#hooks = hooks;
     this.#personalData = personalData;
     this.#enrolment = enrolment;
     this.#admission = admission;
     this.#deps = deps;
   }
 
-  /** The account's personal link, or null while it awaits approval. `again`: this is a retry, so it may have been declined. */
-  async linkFor(account: CampusUser, again: boolean, newLink: string): Promise<string | null | Refused> {
+  /** Whether the account is a student's. Otherwise it awaits approval. `again`: this is a retry, so it may have been declined. */
+  async match(account: CampusUser, again: boolean): Promise<boolean | Refused> {
     const { person } = account;
     const edit = (register: Register): Register => {
-      if (linkOfAccount(register, account) !== null) return register;
-      const listed = recordWithLmsId(register, account.listing?.lmsId);
-      if (listed !== null) return withNewLinks(register, [listed], () => newLink);
+      if (partOfAccount(register, account) !== null) return register;
       const match = soleMatchingRecord(register, account);
-      if (match !== null) return withAccount(register, match.parts[0], account, newLink);
+      if (match !== null) return withAccount(register, match.parts[0], account);
       const isFull = (register.waiting?.length ?? 0) >= MAX_NAMES;
       return again || isFull || findWaitingAccount(register, person) !== null
         ? register
@@ -67,8 +64,8 @@ export class StudentAccounts {
       edit(this.#personalData.register) === this.#personalData.register ? null : await this.#enrolment.edit(edit);
     if (refusal !== null) return refusal;
     const { register } = this.#personalData;
-    const link = linkOfAccount(register, account);
-    if (link !== null || findWaitingAccount(register, person) !== null) return link;
+    if (partOfAccount(register, account) !== null) return true;
+    if (findWaitingAccount(register, person) !== null) return false;
     return refused(again ? 'account-declined' : 'class-full');
   }
 
@@ -81,7 +78,7 @@ export class StudentAccounts {
         case 'match':
           return this.#match(account, command.record, command.replace === true, newLink);
         case 'add':
-          return this.#add(account, newLink());
+          return this.#add(account);
         case 'decline':
           return this.#enrolment.edit((register) =>
             withoutWaiting(register, ({ person }) => person === account.person),
@@ -99,11 +96,11 @@ export class StudentAccounts {
       return refused('roster-full', { most: MAX_NAMES });
     const isTied = found?.parts[0].entry?.lmsId !== undefined;
     if (isTied && !replace) return refused('changed-meanwhile');
-    const refusal = isTied ? await this.#enrolment.replaceLink(found.id, newLink) : null;
-    const now = this.#admission.joinedNow();
+    const refusal = isTied ? await this.#enrolment.replaceLink(found.id, newLink()) : null;
+    const now = this.#hooks.joinedNow();
     return (
       refusal ??
-      this.#enrolment.tryEdit(({ register }) => {
+      this.#enrolment.tryEdit((register) => {
         const record = recordOf(register, id);
         const hasChanged = recordWithLmsId(register, account.listing?.lmsId) !== null || record?.id !== found?.id;
         return hasChanged ? 'changed-meanwhile' : withListing(register, record, account, now);
@@ -111,35 +108,33 @@ export class StudentAccounts {
     );
   }
 
-  /** Links the account to a student. Replacing another account needs a new personal link, because that account has the old one. */
+  /** Links the account to a student. Replacing another account also signs out whoever came with that one. */
   async #match(account: CampusUser, id: RecordId, replace: boolean, newLink: () => string): Promise<Refused | null> {
     const found = this.#personalData.recordOf(id);
     if (found === null) return refused('unknown-student');
-    const refusal = replace && hasAccount(found) ? await this.#enrolment.replaceLink(found.id, newLink) : null;
+    const refusal = replace && hasAccount(found) ? await this.#enrolment.replaceLink(found.id, newLink()) : null;
     if (refusal !== null) return refusal;
-    const link = newLink();
     const unstored = await this.#enrolment.edit((register) => {
       const record = recordOf(register, id);
       const isFree = record !== null && !hasAccount(record) && findWaitingAccount(register, account.person) !== null;
-      return isFree ? withAccount(register, record.parts[0], account, link) : register;
+      return isFree ? withAccount(register, record.parts[0], account) : register;
     });
     const isTied = this.#personalData.recordOf(id)?.parts[0].account?.person === account.person;
     return unstored ?? (isTied ? null : refused('changed-meanwhile'));
   }
 
   /** Adds the account as a new student and joins them at once, because a record off the roster is only listed after joining. */
-  async #add(account: CampusUser, link: string): Promise<Refused | null> {
+  async #add(account: CampusUser): Promise<Refused | null> {
     const name = tidyName(account.name) ?? tidyName(account.label) ?? account.person.slice(0, 8);
-    if (this.#log.decided.listedOnly) return refused('not-on-roster', { name });
+    if (this.#admission.joining === 'roster') return refused('not-on-roster', { name });
     const refusal = await this.#enrolment.edit((register) =>
-      findWaitingAccount(register, account.person) === null ? register : withNewRecord(register, account, link),
+      findWaitingAccount(register, account.person) === null ? register : withNewRecord(register, account),
     );
-    const record = recordWithLink(this.#personalData.register, link);
+    const record = partOfAccount(this.#personalData.register, account);
     if (refusal !== null || record === null) return refusal ?? refused('changed-meanwhile');
     const student = await this.#admission.arrive(
-      { name, part: record.parts[0], fields: { confirmed: true, joined: this.#admission.joinedNow() } },
-      this.#deps.ids.tokenHash(link),
-      true,
+      { name, part: record.id, fields: { verified: true, joined: this.#hooks.joinedNow() } },
+      { token: this.#deps.ids.session(), fromHome: true },
     );
     if (typeof student === 'string') return null;
     // Joining failed, so put the account back in the queue. Otherwise it would be stored where no instructor can see it.

@@ -63,6 +63,18 @@ export class TeamAccounts {
     });
   }
 
+  /** Ends the token that a launch from an LMS gave one browser. The account stays tied, because its first tie's token is nobody's. */
+  revokeLaunch(link: string): Promise<Refused | null> {
+    return this.#inTurn(async () => {
+      const { teacher, salt } = (await this.ties()).find((tie) => tie.link === link) ?? {};
+      if (teacher === undefined || salt !== undefined) return null;
+      const colleague = this.#log.decided.team?.find(({ id }) => id === teacher.id);
+      if (colleague === undefined) return this.#log.record({ type: 'remove-link', link });
+      const addedLinks = colleague.addedLinks?.filter((one) => one !== link);
+      return this.#log.record({ type: 'colleague-set', colleague: { ...colleague, addedLinks } });
+    });
+  }
+
   /** Deletes the rows whose tokens are gone. Call it only after a write, which shows that this copy of the class is current. */
   prune(): Promise<void> {
     const isLive = ({ link }: AccountTie): boolean => teacherByToken(this.#log.decided, link) !== null;

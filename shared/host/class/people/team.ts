@@ -2,7 +2,7 @@
 import type { PeopleState } from '#shared/class/people/types.ts';
 import { MAX_COLLEAGUES, OWNER, type Colleague, type Teacher } from '#shared/class/people/team.ts';
 import type { TeacherId } from '#shared/class/base/people.ts';
-import { studentByToken, teacherByToken } from '#shared/class/people/students.ts';
+import { teacherByToken } from '#shared/class/people/students.ts';
 import { sameName, tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
@@ -65,7 +65,8 @@ export class Team {
       const { id, link } = colleague;
       const { decided } = this.#log;
       const others = decided.team?.filter((one) => one.id !== id) ?? [];
-      const isTaken = (teacherByToken(decided, link)?.id ?? studentByToken(decided, link) ?? id) !== id;
+      const isTaken =
+        (teacherByToken(decided, link)?.id ?? this.#personalData.signedInWith(link)?.record.id ?? id) !== id;
       if ('token' in command && isTaken) return refused('bad-request', { request: 'team', at: 'command.token' });
       const name = 'name' in command ? tidyName(command.name) : this.#personalData.of(id);
       if ('name' in command) {

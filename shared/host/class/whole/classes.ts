@@ -84,7 +84,7 @@ export class Classes extends Registry<Classroom> {
   /** The credential by which a room recognises this token's holder. */
   async passFor(room: Room, tokenHash: string): Promise<RoomAccess> {
     const code = room.state.class;
-    const classroom = code === null || room.memberWith(tokenHash) !== null ? null : await this.find(code);
+    const classroom = code === null ? null : await this.find(code);
     return classroom?.passFor(room.code, tokenHash) ?? { key: tokenHash };
   }
 

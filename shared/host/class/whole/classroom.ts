@@ -12,12 +12,12 @@ import type { ClassCommand, ClassState, InternalClassCommand } from '#shared/cla
 import type { StudentCommand } from '#shared/class/meetings/types.ts';
 import { isRestarted } from '#shared/class/homework/assignments.ts';
 import { peopleIn } from '#shared/class/homework/attempts.ts';
-import type { Student } from '#shared/class/base/people.ts';
-import { everyStudent, teacherByToken } from '#shared/class/people/students.ts';
+import type { JoiningRule, Student } from '#shared/class/base/people.ts';
+import { isStudent, teacherByToken } from '#shared/class/people/students.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
 import type { ClassGameEntry } from '#shared/class/meetings/rooms/types.ts';
 import { decideWorksheet } from '#shared/class/homework/worksheets.ts';
-import { CLOSED_CODES, refused } from '#shared/wire/refusal.ts';
+import { CLOSED_CODES, refused, type Refused } from '#shared/wire/refusal.ts';
 import type { ClassView, DashboardView, RetentionDays, LimitWarning } from '#shared/wire/class-view.ts';
 import type { RegistryItem } from '../../base/registry.ts';
 import type { Room } from '../../room/room.ts';
@@ -26,12 +26,9 @@ import type { OnCommit } from '../../base/stream-writer.ts';
 import { Attempts } from '../homework/attempts.ts';
 import type { HostDowntime } from '../../base/clock.ts';
 import { Admission } from '../people/admission.ts';
-import { DeviceCommands } from '../marks/device-commands.ts';
 import { HomeworkIdentities } from '../homework/identities.ts';
-import { Pairing } from '../people/pairing.ts';
-import { ticketHolderFor } from '#shared/class/marks/whose-work/meeting-work.ts';
+import { ticketHolderIn } from '#shared/class/marks/whose-work/meeting-work.ts';
 import { withTryBegun } from '#shared/class/marks/whose-work/begun-tries.ts';
-import type { Device } from '#shared/class/people/devices/devices.ts';
 import type { RoomAccess } from '../../room/room-view.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type ClassViewerId } from '../base/presence.ts';
 import { PersonalData, type StoredPersonalData } from '../people/personal-data.ts';
@@ -71,7 +68,6 @@ import { isAnswerSecret } from '#shared/class/meetings/discussion/open-discussio
 import { ClassDowntime } from './downtime.ts';
 import { ConnectedCourse } from '../lms/connected-course.ts';
 import { Recaps } from '../recap/recaps.ts';
-import { deviceViews } from '#shared/class/marks/whose-work/conflicts.ts';
 import { joinedNow } from '#shared/class/marks/joining.ts';
 import { MarkAdjustments } from '../marks/adjustments.ts';
 import type { MeetingsHooks } from '../meetings/types.ts';
@@ -80,10 +76,21 @@ import { RecordCommands } from './record-commands.ts';
 import { SentHints } from '../meetings/sent-hints.ts';
 import { TeamAccess } from '../meetings/team-access.ts';
 import type { MarksDecision } from '#shared/class/marks/types.ts';
-import { workLookupOf } from '#shared/class/homework/work-lookup.ts';
+import { hasWorked } from '#shared/class/homework/work-lookup.ts';
+import { typedWorkOf } from '#shared/class/homework/typed-work.ts';
+import type { SignedIn } from '#shared/class/people/sign-in/browsers.ts';
+import { upgradeRegister } from '#shared/class/whole/earlier-register.ts';
+import type { SignInView } from '#shared/wire/wire.ts';
+import { WhoseWork } from '../marks/whose-work.ts';
+import { NameSignIn } from '../people/name-sign-in.ts';
+import { signInVerified, type VerifiedRequest } from '../people/verified-sign-in.ts';
+import { followSignIns, keepOneSeat } from './one-seat.ts';
+import type { StudentRecord } from '#shared/class/people/records/records.ts';
 
 export type LoadedClass = StoredLog &
   StoredPersonalData & { readonly reasons: readonly StoredReason[]; readonly course: ReadonlyMap<string, string> };
+
+const NO_MEMBER = 'no member';
 
 export class Classroom implements RegistryItem {
   readonly code: string;
@@ -109,7 +116,9 @@ export class Classroom implements RegistryItem {
   readonly downtime: ClassDowntime;
   readonly records: RecordCommands;
   readonly admission: Admission;
-  readonly pairing: Pairing;
+  readonly names: NameSignIn;
+  readonly signIn: (request: VerifiedRequest) => Promise<SignInView | Refused>;
+  readonly whoseWork: WhoseWork;
   readonly identities: HomeworkIdentities;
   readonly #deps: ClassDeps;
   readonly #log: WholeLog;
@@ -141,9 +150,16 @@ export class Classroom implements RegistryItem {
       homeworkPseudonyms: () => peopleIn(log.state),
       renameInRooms: (token, name) => this.#rooms.rename(token, name),
       joinedNow: () => joinedNow(log.decided, deps.wallTime()),
-      workLookup: () => workLookupOf(log.decided),
-      hasHandedIn: (record) => deviceViews(log.decided, record).some(({ work }) => work.length > 0),
-      afterEdit: (before, after) => this.course.forgetGone(before, after),
+      sitting: () => log.decided.sitting,
+      hasCourse: () => this.course.isConnected,
+      hasWorked: (who) => hasWorked(log.decided, who),
+      typedWork: (record) => typedWorkOf(log.decided, record, this.personalData.of),
+      upgrade: (register, nameOf) =>
+        upgradeRegister(deps.protocols, log.state, register, { nameOf, tokenHash: deps.ids.tokenHash }),
+      afterEdit: async (before, after) => {
+        await followSignIns({ log, presence, personalData: this.personalData, rooms: deps.rooms }, before, after);
+        await this.course.forgetGone(before, after);
+      },
       settleAttempt: (room) => {
         const attempt = log.state.attempts.get(room.code);
         return attempt === undefined ? null : this.attempts.settle(room, attempt);
@@ -159,16 +175,21 @@ export class Classroom implements RegistryItem {
     this.reasons = new ClassReasons(log, presence, deps, past.reasons);
     this.#rooms = new ClassRooms(log, this.personalData, presence, hooks, deps);
     this.puzzle = new PuzzleProgress(deps);
-    this.enrolment = new Enrolment<InternalClassCommand>(log, this.personalData, hooks, deps);
+    this.enrolment = new Enrolment<InternalClassCommand>(log, this.personalData, hooks);
     this.marker = new GameMarker(log, presence.history, deps);
     this.term = new TermTracker(log, presence, this.marker, this.personalData, deps);
     const { personalData, term, marker, enrolment } = this;
-    const devices = new DeviceCommands({ log, personalData, presence, enrolment, term }, deps);
+    const admission = new Admission(log, personalData, enrolment, hooks, deps);
+    const people = { log, personalData, presence, enrolment, admission, hooks };
     const adjustments = new MarkAdjustments(log, personalData, enrolment, deps);
-    this.records = new RecordCommands({ log, personalData, enrolment, adjustments, devices });
-    this.pairing = new Pairing({ log, personalData, presence, enrolment }, deps);
-    this.admission = new Admission(log, personalData, enrolment, this.pairing, hooks, deps);
-    this.identities = new HomeworkIdentities(log, this.personalData, this.admission, deps);
+    const whoseWork = new WhoseWork({ log, personalData, enrolment, marker }, deps);
+    const letIn = (students: readonly string[]) => this.#letIn(students);
+    this.admission = admission;
+    this.whoseWork = whoseWork;
+    this.names = new NameSignIn(people, deps);
+    this.signIn = (request) => signInVerified(people, request);
+    this.records = new RecordCommands({ log, personalData, enrolment, adjustments, whoseWork, letIn });
+    this.identities = new HomeworkIdentities(log, personalData, deps);
     this.attempts = new Attempts(log, personalData, this.#rooms, this.identities, {
       ...deps,
       wallTime: () => this.now(),
@@ -178,7 +199,7 @@ export class Classroom implements RegistryItem {
     this.access = new TeamAccess(log, personalData, deps);
     this.ownerTokens = new OwnerTokens(log, deps.store);
     this.teamAccounts = new TeamAccounts(log, deps.store);
-    this.studentAccounts = new StudentAccounts(log, this.personalData, this.enrolment, this.admission, deps);
+    this.studentAccounts = new StudentAccounts(hooks, this.personalData, this.enrolment, this.admission, deps);
     this.pictures = new ClassPictures(log, deps);
     this.recaps = new Recaps(log, this.marker, CACHE_VERSION, deps);
     this.downtime = new ClassDowntime(log, this.personalData, deps);
@@ -228,6 +249,14 @@ export class Classroom implements RegistryItem {
     return this.#log.writer.stalled;
   }
 
+  get joining(): JoiningRule {
+    return this.admission.joining;
+  }
+
+  get turnedAway(): number {
+    return this.names.turnedAway;
+  }
+
   get agenda(): ShownAgenda {
     return shownAgenda(this.state.agenda);
   }
@@ -240,29 +269,38 @@ export class Classroom implements RegistryItem {
   viewFor(viewer: ClassViewer): ClassView | null {
     const { who, teacher, atServer } = viewer;
     if (who === INSTRUCTOR) return this.#dashboardViewFor(this.team.find(teacher), atServer);
-    const device = this.deviceOf(viewer);
-    return device && studentView(this, who, device);
+    const signedIn = this.signedInAs(viewer);
+    return signedIn && studentView(this, who, signedIn);
   }
 
-  /** The device with which a student has entered. Null once it is signed out, or is no longer that student's. */
-  deviceOf({ who, token }: ClassViewer): Device | null {
-    const device = this.personalData.deviceWith(token);
-    return device?.held.pseudonyms.includes(who) ? device : null;
+  /** Null once the browser with which a student has entered is signed out, or is no longer that student's. */
+  signedInAs({ who, token }: ClassViewer): SignedIn | null {
+    const signedIn = this.personalData.signedInWith(token);
+    return signedIn?.record.pseudonyms.includes(who) ? signedIn : null;
   }
 
-  /** What a token opens in one of the class's rooms. A room knows a student by the token with which they arrived. */
+  /** What a token opens in one of the class's rooms. A room knows a student by a value of the log, which is no way in by itself. */
   passFor(room: string, tokenHash: string): RoomAccess {
-    // An attempt's room knows the attempt's own token, which may also be a device's.
-    const student = this.state.rooms.includes(room) && this.personalData.deviceWith(tokenHash)?.student;
-    const key = student ? this.state.present.get(student)?.token : undefined;
-    return key === undefined ? this.access.passFor(room, tokenHash) : { key };
+    if (teacherByToken(this.state, tokenHash)) return this.access.passFor(room, tokenHash);
+    const key = this.#keyFor(room, tokenHash);
+    return { key, isSignedIn: () => this.#keyFor(room, tokenHash) === key };
   }
 
-  /** The tokens by which rooms knew the students whose work this device may see. */
+  #keyFor(room: string, tokenHash: string): string {
+    const { record, student } = this.personalData.signedInWith(tokenHash) ?? {};
+    const attempt = this.state.attempts.get(room);
+    if (attempt !== undefined) return record?.pseudonyms.includes(attempt.person) ? attempt.token : NO_MEMBER;
+    return this.state.present.get(student ?? '')?.token ?? NO_MEMBER;
+  }
+
+  /** The values by which rooms knew the student with this token. */
   roomKeysOf(tokenHash: string): readonly string[] {
-    const { present, absent } = this.state;
-    const pseudonyms = this.personalData.deviceWith(tokenHash)?.own.pseudonyms ?? [];
-    return pseudonyms.flatMap((who) => present.get(who)?.token ?? absent.get(who) ?? []);
+    const { present, absent, attempts } = this.state;
+    const pseudonyms = this.personalData.signedInWith(tokenHash)?.record.pseudonyms ?? [];
+    return [
+      ...pseudonyms.flatMap((who) => present.get(who)?.token ?? absent.get(who) ?? []),
+      ...[...attempts.values()].flatMap(({ person, token }) => (pseudonyms.includes(person) ? token : [])),
+    ];
   }
 
   #dashboardViewFor(teacher: Teacher | null, atServer: boolean): DashboardView | null {
@@ -274,7 +312,7 @@ export class Classroom implements RegistryItem {
   whoHas(tokenHash: string): ClassViewerId | null {
     return teacherByToken(this.state, tokenHash)
       ? INSTRUCTOR
-      : (this.personalData.deviceWith(tokenHash)?.student ?? null);
+      : (this.personalData.signedInWith(tokenHash)?.student ?? null);
   }
 
   /** Whether a replay could give away the answer to an open question. */
@@ -282,7 +320,16 @@ export class Classroom implements RegistryItem {
     return isAnswerSecret(this.state) || isAnswerSecret(this.decided);
   }
 
+  async #letIn(students: readonly string[]): Promise<Refused | null> {
+    const refusal = await this.admission.letIn(students);
+    const connected = students.filter((student) => this.presence.whereabouts(student).is === 'here');
+    if (refusal === null) for (const student of connected) this.term.welcome(student);
+    return refusal;
+  }
+
   async noteEntry(student: Student): Promise<void> {
+    const record = this.personalData.recordOf(student);
+    if (record !== null) await keepOneSeat(this.#log, record);
     await this.#rooms.welcome(student);
   }
 
@@ -311,14 +358,11 @@ export class Classroom implements RegistryItem {
     return this.#teaching.preview(moment);
   }
 
-  study(student: Student, device: Device, id: string, command: StudentCommand, answer: OnCommit): void {
+  study(student: Student, record: StudentRecord, id: string, command: StudentCommand, answer: OnCommit): void {
     const own = `${student}:${id}`;
-    // An unknown device can't ask for the deletion of the student whose name it typed.
-    const allowed =
-      command.type === 'leave' && device.part.unknown ? ({ type: 'leave', keep: true } as const) : command;
     const decide = () => {
-      const sender = { aliases: device.held.pseudonyms, holder: ticketHolderFor(this.decided, device, student) };
-      return this.#withTry(decideStudent(this.protocols, this.decided, allowed, student, this.now(), sender));
+      const sender = { aliases: record.pseudonyms, holder: ticketHolderIn(this.decided, record) ?? student };
+      return this.#withTry(decideStudent(this.protocols, this.decided, command, student, this.now(), sender));
     };
     this.#log.run(own, payerOf(command, { who: student }), decide, (refusal) => {
       if (refusal !== null && CLOSED_CODES.has(refusal.code)) this.#log.noteLate(student, command);
@@ -331,7 +375,7 @@ export class Classroom implements RegistryItem {
     const context = {
       student: this.personalData.studentOf(sheet.person),
       now: this.now(),
-      ...this.identities.termsOfPerson(sheet.person, sheet.assignment),
+      ...this.identities.termsOf(this.personalData.recordOf(sheet.person), sheet.assignment),
     };
     this.#log.run(
       null,
@@ -342,7 +386,7 @@ export class Classroom implements RegistryItem {
   }
 
   #withTry(decision: MarksDecision): MarksDecision {
-    return withTryBegun(this.decided, this.personalData.register, decision, this.now());
+    return withTryBegun(this.decided, decision, this.now());
   }
 
   /** Deletes the record of a finished game of this class. Refuses if the game is unknown or still running. */
@@ -412,20 +456,14 @@ export class Classroom implements RegistryItem {
   #changedFrom(before: ClassState): void {
     const { state } = this;
     const isSamePeople = state.present === before.present && state.absent === before.absent;
-    for (const [student, token] of isSamePeople ? [] : everyStudent(before)) {
-      const now = state.present.get(student)?.token ?? state.absent.get(student);
-      // This runs before the rooms are reconciled, so the old connections learn why they were dismissed.
-      if (now !== undefined && now !== token) this.presence.dismissStudent(student);
-      // A student who has left can be back, under a new token, before the next views are sent.
-      if (now === undefined) this.presence.dismiss('removed', ({ who }) => who === student);
-    }
+    // A student who has left can be back, in another browser, before the next views are sent.
+    if (!isSamePeople) this.presence.dismiss('removed', ({ who }) => isStudent(before, who) && !isStudent(state, who));
     const hasLostVotes = state.deleted !== before.deleted || state.discussions.length < before.discussions.length;
     if (hasLostVotes || state.sitting !== before.sitting) this.reasons.reconcile();
     if (state.sitting > before.sitting) this.recaps.prepare(before.sitting);
     this.#forgetGone(before).catch((error: unknown) => {
       this.#deps.log.error({ error, class: this.code }, 'failed to delete a name');
     });
-    if (state.attempts !== before.attempts) this.attempts.revoke(before);
     this.team.follow(before);
     if (
       before.ownerTokenHash !== '' &&

@@ -6,6 +6,7 @@ import { recordsIn } from '#shared/class/people/records/records.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { PersonalData } from '../people/personal-data.ts';
 import type { TeamAccess } from '../meetings/team-access.ts';
+import { unclearRecords } from '#shared/class/marks/whose-work/unclear-students.ts';
 
 interface ViewedClass {
   readonly state: ClassState;
@@ -30,13 +31,13 @@ export function colleagueView(
     // What remains of a damaged record may include a personal link.
     damaged: [],
     // An assistant can't act on these.
-    records: { ...view.records, requests: 0, unlisted: 0 },
+    records: { ...view.records, requests: 0 },
     waitingAccounts: undefined,
     ...(sections && { sections: personalData.sections.filter((one) => sections.includes(one)) }),
     ...(sections?.includes(view.recess?.section ?? '') === false && { recess: undefined }),
     students: view.students.filter(isOwn),
     absent: view.absent.filter(isOwn),
-    ...(view.flagged && { flagged: view.flagged.filter(({ record }) => sees(record)) }),
+    unclear: (hasRole(teacher, 'marker') && unclearRecords(state, personalData).filter(sees).length) || undefined,
     ...(view.lockedOut && { lockedOut: view.lockedOut.filter(isOwn) }),
     roster: recordsIn(personalData.register).flatMap((one) => (one.listed && sees(one.id) ? [one.listed.entry] : [])),
     played: view.played.filter(({ room }) => access.seesGamesIn(teacher, room)),
@@ -47,6 +48,7 @@ export function colleagueView(
     },
     ...(!access.runsMeeting(teacher) && {
       otherSection: true,
+      turnedAway: undefined,
       rooms: [],
       unreadable: [],
       discussion: null,

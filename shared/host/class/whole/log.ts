@@ -52,7 +52,6 @@ const ENDS: ReadonlySet<string> = new Set<Asked['type']>([
   'mark',
   'erase',
   'legacy-graded',
-  'pin-cancelled',
 ]);
 
 /** A full class must still let its people in, and let its instructor give marks and make space. These commands have only a rate limit. */
@@ -62,9 +61,6 @@ const ESSENTIAL: ReadonlySet<string> = new Set<Asked['type']>([
   'remove-link',
   'change-passphrase',
   'colleague-set',
-  'rekey',
-  'pin-offered',
-  'pin-used',
   'return',
   'went-home',
   'next-meeting',
@@ -75,8 +71,8 @@ const ESSENTIAL: ReadonlySet<string> = new Set<Asked['type']>([
   'drop-lesson',
   'keep',
   'visited',
-  'list',
-  'signed-out',
+  'set-joining',
+  'joining-set',
   'deletion-declined',
   'grade-by',
   'count-column',

@@ -1,7 +1,6 @@
 /** Carries out the teaching team's commands about a student's record, which reach into every subject. */
 import { peopleIn } from '#shared/class/homework/attempts.ts';
 import type { InternalClassCommand } from '#shared/class/whole/types.ts';
-import type { RecordId } from '#shared/class/base/people.ts';
 import { withoutWaitingFor } from '#shared/class/people/records/accounts.ts';
 import { changesTo } from '#shared/class/people/records/adjustments.ts';
 import { withAccountsLeftOut } from '#shared/class/people/roster/left-out.ts';
@@ -10,7 +9,6 @@ import {
   recordMarkChange,
   recordOf,
   withRecords,
-  type DeviceCommand,
   type RecordCommand,
   type Register,
   type StudentRecord,
@@ -23,7 +21,7 @@ import { EVERY_COLUMN } from '#shared/class/people/records/mark-history.ts';
 import { unmergeRecord } from '#shared/class/people/records/merges.ts';
 import type { MarkAdjustments } from '../marks/adjustments.ts';
 import type { WholeLog } from './log.ts';
-import type { DeviceCommands } from '../marks/device-commands.ts';
+import type { WhoseWork } from '../marks/whose-work.ts';
 import type { Enrolment, Edit } from '../people/enrolment.ts';
 
 interface Parts {
@@ -31,7 +29,9 @@ interface Parts {
   readonly personalData: PersonalData;
   readonly enrolment: Enrolment<InternalClassCommand>;
   readonly adjustments: MarkAdjustments;
-  readonly devices: DeviceCommands;
+  readonly whoseWork: WhoseWork;
+  /** Gives a seat to students who joined while the class was locked. */
+  readonly letIn: (students: readonly string[]) => Promise<Refused | null>;
 }
 
 export class RecordCommands {
@@ -39,41 +39,37 @@ export class RecordCommands {
   readonly #personalData: PersonalData;
   readonly #enrolment: Enrolment<InternalClassCommand>;
   readonly #adjustments: MarkAdjustments;
-  readonly #devices: DeviceCommands;
+  readonly #whoseWork: WhoseWork;
+  readonly #letIn: Parts['letIn'];
 
-  constructor({ log, personalData, enrolment, adjustments, devices }: Parts) {
+  constructor({ log, personalData, enrolment, adjustments, whoseWork, letIn }: Parts) {
     this.#log = log;
     this.#personalData = personalData;
     this.#enrolment = enrolment;
     this.#adjustments = adjustments;
-    this.#devices = devices;
+    this.#whoseWork = whoseWork;
+    this.#letIn = letIn;
   }
 
   run(command: RecordCommand, newLink: () => string, author: Authorship): Promise<Refused | null> {
     switch (command.type) {
-      case 'approve':
       case 'let-in':
+        return this.#letIn(command.students);
+      case 'merge':
+        return this.#whoseWork.merge(command, author);
       case 'settle':
-      case 'move-work':
-      case 'discard-work':
-        return this.#devices.run(command, author);
+        return this.#whoseWork.choose(command, author);
       default:
         return this.#runOnRecord(command, newLink, author);
     }
   }
 
   async #runOnRecord(
-    command: Exclude<RecordCommand, DeviceCommand>,
+    command: Exclude<RecordCommand, { type: 'let-in' | 'merge' | 'settle' }>,
     newLink: () => string,
     author: Authorship,
   ): Promise<Refused | null> {
-    const sign = (who: RecordId, action: 'merge' | 'separate') =>
-      this.#personalData
-        .change((register) => recordMarkChange(register, who, EVERY_COLUMN, { ...author, action }))
-        .then(() => null);
-    if (command.type === 'merge')
-      return (await this.#enrolment.merge(command.from, command.into)) ?? sign(command.into, 'merge');
-    const record = this.#personalData.recordOf('who' in command ? command.who : command.record);
+    const record = this.#personalData.recordOf(command.record);
     if (record === null) return refused('unknown-student');
     const { id, pseudonyms } = record;
     const change = (edit: (register: Register, current: StudentRecord) => Register, ...first: InternalClassCommand[]) =>
@@ -111,12 +107,14 @@ export class RecordCommands {
           ),
         );
       case 'unmerge':
-        return (await change((register) => unmergeRecord(register, command.record))) ?? sign(id, 'separate');
-      case 'split':
-        if (record.listed === null && pseudonyms.length === 1) return null;
-        return (await this.#enrolment.split(record, command.who)) ?? sign(id, 'separate');
+        return change((register) =>
+          recordMarkChange(unmergeRecord(register, command.record), id, EVERY_COLUMN, {
+            ...author,
+            action: 'separate',
+          }),
+        );
       case 'replace-link':
-        return this.#enrolment.replaceLink(id, newLink);
+        return this.#enrolment.replaceLink(id, newLink());
       case 'delete':
         // A stale page must not delete the student into whom this record has since been merged.
         return id === command.record ? this.#delete(record) : refused('unknown-student');
@@ -126,7 +124,7 @@ export class RecordCommands {
   async #delete({ id: own, parts, pseudonyms }: StudentRecord): Promise<Refused | null> {
     const all = new Set(pseudonyms);
     const edit: Edit = (register) => {
-      // A device may have been added while the deletion was being stored.
+      // A pseudonym may have been added while the deletion was being stored.
       const now = recordOf(register, own);
       for (const who of now?.id === own ? now.pseudonyms : []) all.add(who);
       const gone = now?.id === own ? now.parts : parts;

@@ -20,7 +20,7 @@ import { readCache, writeCache } from '../base/caches.ts';
 import { readPast, readPastCache } from '../base/past.ts';
 
 /** Raise this whenever the same log would give another state, other shelves or other digests. A golden test says when. */
-export const SNAPSHOT_VERSION = 9;
+export const SNAPSHOT_VERSION = 10;
 export const CACHE_VERSION = `${SNAPSHOT_VERSION} ${Object.keys(NO_CLASS).join(' ')}`;
 
 export interface ReadingDeps {

@@ -22,11 +22,8 @@ import { bestQuestion, highlightedQuestion, previewOf, shortlistOf } from '../me
 import type { GameMarker } from '../marks/game-marker.ts';
 import type { TermTracker } from '../marks/term-keeper.ts';
 import type { QuestionPick } from '#shared/class/meetings/steps/step-rules.ts';
-import { pairedWith } from '#shared/class/people/devices/devices.ts';
-import { partIn } from '#shared/class/people/records/records.ts';
 import { battlesResult } from '#shared/class/marks/battles-result.ts';
 import type { MeetingsLog, MeetingsHooks } from '../meetings/types.ts';
-import { isMeetingPseudonym } from '#shared/class/base/people.ts';
 
 /** The instructor's rate limit is higher, because they act for a whole class. */
 const PAYER = { who: 'instructor', times: 8 };
@@ -167,7 +164,7 @@ export class TeachingCommands {
       fresh: fresh.map(({ code }) => code),
       playing: new Set(rooms.filter(({ playing }) => playing).map(({ code }) => code)),
       sections: sectionLookup(this.#log.decided, this.#personalData.register),
-      peopleOf: (student) => this.#peopleOf(student),
+      aliasesOf: (student) => this.#personalData.recordOf(student)?.pseudonyms ?? [student],
       now: this.#deps.wallTime(),
     };
   }
@@ -186,16 +183,6 @@ export class TeachingCommands {
       for (const room of [...rooms, ...fresh]) room.classControl.settle(settingsFor(outline, after, room.code));
     }
     this.#term.readmit(before);
-  }
-
-  /** The student's homework pseudonyms. Empty if they are also in the class under another name, so that their homework is kept. */
-  #peopleOf(student: string): readonly string[] {
-    const record = this.#personalData.recordOf(student);
-    const part = partIn(record, student);
-    // An unknown device takes only its own homework with it.
-    const whose = record && part?.unknown ? pairedWith(record, part) : record;
-    const others = whose?.pseudonyms.filter((who) => who !== student) ?? [];
-    return others.some(isMeetingPseudonym) ? [] : others;
   }
 
   async #discussed(source: QuestionPick, rooms: readonly Room[]): Promise<QuestionToOpen> {

@@ -28,7 +28,7 @@ import { placesOf } from '#shared/class/meetings/rooms/seating.ts';
 import type { ClassState } from '#shared/class/whole/types.ts';
 import type { DashboardView, SittingView, StudentOfClass, StudentView } from '#shared/wire/class-view.ts';
 import { deletionRequests } from '#shared/class/people/students.ts';
-import { isDamaged, nameIn, partIn, recordsIn } from '#shared/class/people/records/records.ts';
+import { isDamaged, isVerified, nameIn, pinOf, recordsIn } from '#shared/class/people/records/records.ts';
 import { quizView, sealedQuiz } from '#shared/class/evidence/quiz.ts';
 import { quizAtStep } from '#shared/class/meetings/ticket/ticket-quiz.ts';
 import { ticketView } from '#shared/class/meetings/ticket/ticket-view.ts';
@@ -57,21 +57,19 @@ import {
 import { conceptsNeedingWork } from '#shared/class/evidence/standing.ts';
 import { pollView } from '#shared/class/meetings/polls/polls.ts';
 import { sheetsSummary } from '#shared/class/marks/progress-sheets-part.ts';
-import { flaggedCells } from '#shared/class/marks/whose-work/conflicts.ts';
 import {
-  ticketHolderFor,
   ticketHolderIn,
   ticketHolders,
   withCountedVotes,
   withCurrentWork,
 } from '#shared/class/marks/whose-work/meeting-work.ts';
-import { isLockedOut, isOverridden, type Device } from '#shared/class/people/devices/devices.ts';
 import { isSealed as isHomeworkSealed } from '#shared/class/homework/awaited-work.ts';
 import { helpFields } from '../marks/help-fields.ts';
 import type { SentHints } from '../meetings/sent-hints.ts';
-import { meetingColumnId } from '#shared/class/base/columns.ts';
+import { unclearRecords } from '#shared/class/marks/whose-work/unclear-students.ts';
+import { isLockedOut, needsPin, studentOf, type SignedIn } from '#shared/class/people/sign-in/browsers.ts';
 
-interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
+interface ViewedClass extends Pick<DashboardView, 'code' | 'joining' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly protocols: ClassProtocols;
   readonly state: ClassState;
   readonly decided: ClassState;
@@ -82,6 +80,7 @@ interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | '
   readonly presence: ClassPresence;
   readonly hints: SentHints;
   readonly unreadable: ReadonlySet<string>;
+  readonly turnedAway: number;
   /** Milliseconds since 1970. */
   readonly now: () => number;
 }
@@ -97,20 +96,14 @@ function recordNameField(personalData: PersonalData, student: string): { readonl
   return recordName === null || recordName === personalData.of(student) ? {} : { recordName };
 }
 
-/** Whether an absent student only stands for another device of somebody who is listed already. */
-function isOtherDevice({ present, absent }: ClassState, personalData: PersonalData, student: string): boolean {
+/** Whether this is the pseudonym under which its student takes part. A merged student has others. */
+function isCurrent(state: ClassState, personalData: PersonalData, student: string): boolean {
   const record = personalData.recordOf(student);
-  if (!record?.parts.some(({ added }) => added)) return false;
-  return (
-    record.pseudonyms.some((who) => present.has(who)) || record.pseudonyms.find((who) => absent.has(who)) !== student
-  );
+  return record === null || record.pseudonyms.length === 1 || studentOf(state, record) === student;
 }
 
 function mergedField(personalData: PersonalData, student: string): Pick<StudentOfClass, 'merged'> {
-  const record = personalData.recordOf(student);
-  const part = partIn(record, student);
-  const name = part?.added ? part.into : part?.id;
-  return name === record?.id ? {} : { merged: true };
+  return personalData.recordOf(student)?.parts[0].pseudonyms.includes(student) === false ? { merged: true } : {};
 }
 
 export function dashboardView(classroom: ViewedClass, atServer: boolean): DashboardView {
@@ -125,24 +118,15 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   const sealed = sealedMeetings(state, personalData.register);
   const waiting = waitingIn(personalData.register).length;
   const course = classroom.course.view;
-  const unlisted =
-    personalData.roster.length === 0 ? 0 : recordsIn(personalData.register).filter(({ listed }) => !listed).length;
   const work = workIn(state.portfolio, { meeting: state.sitting });
   const ticket = ticketStatusOf(state);
   const week = currentWeek(protocols, state);
-  /** A student's struggle is reported once, with the device that the dashboard lists: the latest connected, or else the latest. */
-  const isListed = (student: string): boolean => {
-    const { pseudonyms = [] } = personalData.recordOf(student) ?? {};
-    if (pseudonyms.length === 1) return true;
-    const present = pseudonyms.filter((who) => state.present.has(who));
-    return student === (present.findLast((who) => presence.whereabouts(who).is === 'here') ?? present.at(-1));
-  };
-  const flagged = flaggedCells(state, personalData.register, personalData.of);
+  const unclear = unclearRecords(state, personalData).length;
   const lockedOut = [...(state.locked ? state.absent.keys() : [])]
-    .filter(
-      (student) =>
-        presence.whereabouts(student).is === 'here' && partIn(personalData.recordOf(student), student)?.lockedOut,
-    )
+    .filter((student) => {
+      const record = personalData.recordOf(student);
+      return presence.whereabouts(student).is === 'here' && record !== null && isLockedOut(state, record);
+    })
     .map((student) => ({ student, ...personalData.participant(student) }));
   const damaged = recordsIn(personalData.register)
     .filter(isDamaged)
@@ -179,7 +163,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     }),
     ...(isInRecess(state) && { recess: sittingOf(state, state.sitting - 1) }),
     absent: [...state.absent.keys()]
-      .filter((student) => !isOtherDevice(state, personalData, student))
+      .filter((student) => isCurrent(state, personalData, student))
       .map((student) => ({
         student,
         ...personalData.participant(student),
@@ -204,7 +188,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
             record: personalData.recordOf(student),
             work: work.get(student),
             ticket,
-            isListed: isListed(student),
+            isListed: isCurrent(state, personalData, student),
           }),
           ...hints.reportOn(state, student),
         },
@@ -213,7 +197,8 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
         presence.reportOf(student),
       ),
     ),
-    ...(flagged.length > 0 && { flagged }),
+    ...(unclear > 0 && { unclear }),
+    ...(classroom.turnedAway > 0 && { turnedAway: classroom.turnedAway }),
     ...(lockedOut.length > 0 && { lockedOut }),
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
@@ -252,12 +237,10 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     records: {
       changes: personalData.changes + (state.sections?.changes ?? 0),
       requests: deletionRequests(state).size,
-      unlisted,
     },
     ...(waiting > 0 && { waitingAccounts: waiting }),
     ...(course && { course }),
-    linksOnly: state.linksOnly,
-    rosterOnly: state.listedOnly,
+    joining: classroom.joining,
     recoverable: state.passphrase !== '',
     lan: atServer ? classroom.lan : [],
     stalled,
@@ -361,7 +344,7 @@ function sealedNow(classroom: ViewedClass): readonly string[] {
 }
 
 /** Null if the student is no longer in the class. */
-export function studentView(classroom: ViewedClass, student: Student, device: Device): StudentView | null {
+export function studentView(classroom: ViewedClass, student: Student, signedIn: SignedIn): StudentView | null {
   const { code, protocols, state, personalData, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
   const token = state.absent.get(student);
@@ -373,26 +356,22 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   const partners = (place?.seat ? (byRoom.get(place.room) ?? []) : []).filter(
     (other) => other.student !== student && other.place.seat === place?.seat,
   );
-  const record = device.own;
+  const { record } = signedIn;
   const aliases = record.pseudonyms;
   const scope = { meeting: state.sitting };
-  const holder = ticketHolderFor(state, device, student);
-  // With proof, the marks are the record's, and the try that counts may be another device's.
   const counted = ticketHolderIn(state, record) ?? student;
   const works = aliases.flatMap((who) => workIn(state.portfolio, scope).get(who) ?? []);
   const sitting = sittingOf(state);
   const section = personalData.sectionOf(student);
   const guestOf = isGuest(sitting, section) ? sitting.section : null;
   // Hide the quiz from a student outside this sitting, because their own section may get the same questions later.
-  const lockedOut = token !== undefined && isLockedOut(state, device);
+  const lockedOut = token !== undefined && isLockedOut(state, record);
   const isOutside = lockedOut || (sitting.section !== null && classroom.decided.absent.has(student));
-  const quiz = isOutside ? null : quizAtStep(outline, state, holder, classroom.now());
+  const quiz = isOutside ? null : quizAtStep(outline, state, counted, classroom.now());
   const discussion = isOutside
     ? null
     : studentDiscussion(state, student, withCountedVotes(state, personalData.register));
   const homework = openHomework(protocols, state, classroom.now(), record, section);
-  const isWithheld = works.length > 0 && isOverridden(device, meetingColumnId(sitting.meeting));
-  const marked = isWithheld ? '' : counted;
   const isSealed = isTicketSealed(state, personalData.register, sitting.meeting);
   const ahead = state.agenda.steps.slice(state.agenda.at + 1);
   const nextGame = ahead.findIndex((step) => rulesOf(step).games !== undefined);
@@ -411,10 +390,11 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     ...(token !== undefined && classroom.decided.absent.has(student) && { absent: true }),
     ...(isInRecess(state) && { recess: { cameAt: cameAt(state, aliases) } }),
     ...(guestOf !== null && { guestOf }),
-    ...(state.sittings && hasEarlierTicket(state, device.held.pseudonyms) && { earlierTicket: true }),
-    name: personalData.of(student),
-    ...(device.hasProof && { proven: true }),
-    ...personalData.provisionalField(device),
+    ...(state.sittings && hasEarlierTicket(state, aliases) && { earlierTicket: true }),
+    name: personalData.nameOf(record),
+    ...(isVerified(record) && { verified: true }),
+    ...(pinOf(record) && { hasPin: true }),
+    ...(needsPin(signedIn, classroom.joining) && { needsPin: true }),
     ...(lockedOut && { lockedOut }),
     ...protocolField(state.settings.room),
     activity: isOutside ? { kind: 'arrive', games: 'none' } : activityOf(classroom.agenda),
@@ -437,22 +417,20 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
         state.closedActivities,
         state.sitting,
         state.agenda.at,
-        isWithheld,
         isSealed,
         stamp,
         works.length,
         ...works,
       ],
       () => {
-        const pooled = isWithheld ? state : withCurrentWork(state, counted, aliases);
+        const pooled = withCurrentWork(state, counted, aliases);
         const standings = standingsOfStudent({ ...currentWeek(protocols, state), sealed }, record);
         return {
           meeting: sitting.meeting,
           ...(isSealed
-            ? sealedMarks(protocols, pooled, state.sitting, marked)
-            : studentMarksIn(protocols, pooled, scope, marked)),
-          weakest: isWithheld ? [] : conceptsNeedingWork(standings),
-          ...(isWithheld && { withheld: true }),
+            ? sealedMarks(protocols, pooled, state.sitting, counted)
+            : studentMarksIn(protocols, pooled, scope, counted)),
+          weakest: conceptsNeedingWork(standings),
         };
       },
     ),

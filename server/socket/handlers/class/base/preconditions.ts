@@ -1,12 +1,10 @@
-/** Preconditions that many handlers share: the sender is the instructor, the class code exists, or a name is valid. */
-import type { SelfIdentification } from '#shared/class/people/roster/identify.ts';
+/** Preconditions that many handlers share: the sender is the instructor or a student, or the class code exists. */
 import { INSTRUCTOR } from '#shared/host/class/base/presence.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
-import { tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Caller } from '#server/socket/caller.ts';
 import type { Student } from '#shared/class/base/people.ts';
-import type { Device } from '#shared/class/people/devices/devices.ts';
+import type { StudentRecord } from '#shared/class/people/records/records.ts';
 
 type Serve<DiscussedQuestion, Payload, Given> = (subject: DiscussedQuestion, payload: Payload, caller: Caller) => Given;
 
@@ -32,34 +30,20 @@ export function withClassCode<Payload extends { readonly code: string }, Given>(
   };
 }
 
-/** A student who has entered their class, and the device with which they did. */
+/** A student who has entered their class. */
 export interface EnteredStudent {
   readonly classroom: Classroom;
   readonly student: Student;
-  readonly device: Device;
+  readonly record: StudentRecord;
 }
 
-/** Wraps a handler that requires the caller to have entered a class as a student, on a device that is still signed in. */
+/** Wraps a handler that requires the caller to have entered a class as a student, in a browser that is still signed in. */
 export function asStudent<Payload, Given>(serve: (sender: EnteredStudent, payload: Payload) => Given) {
   return ({ class: entry }: Caller, payload: Payload): Given | Refused => {
     if (entry === null) return refused('not-entered');
     const { classroom, subscriber } = entry;
     if (subscriber.who === INSTRUCTOR) return refused('not-student');
-    const device = classroom.deviceOf(subscriber);
-    return device === null ? refused('bad-token') : serve({ classroom, student: subscriber.who, device }, payload);
+    const { record } = classroom.signedInAs(subscriber) ?? {};
+    return record === undefined ? refused('bad-token') : serve({ classroom, student: subscriber.who, record }, payload);
   };
-}
-
-/** Tidies the name and checks the identifier, if there is one. Wrong identifiers are throttled like wrong passphrases. */
-export async function introduce<Said extends SelfIdentification>(
-  { code, personalData }: Classroom,
-  said: Said,
-  { throttle }: Caller,
-): Promise<Said | Refused> {
-  const name = tidyName(said.name);
-  if (name === null) return refused('bad-name');
-  const introduction = { ...said, name };
-  if (typeof said.identifier !== 'string') return introduction;
-  const isRight = () => Promise.resolve(personalData.identify(introduction).is !== 'mistaken');
-  return (await throttle.unlock(`${code} roster`, isRight, refused('wrong-identifier'))) ?? introduction;
 }

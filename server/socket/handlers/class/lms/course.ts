@@ -27,7 +27,7 @@ export const COURSE_HANDLERS = {
     if ('ok' in launch) return launch;
     const { proof, role, account, course } = launch;
     const { code } = await classOfCourse(lms.store, course.key);
-    return { ok: true, proof, role, name: account.name, title: course.title, code };
+    return { ok: true, proof, person: account.person, role, name: account.name, title: course.title, code };
   },
 
   enterCourse: withClassCode(async (found, { code, proof, again = false, token: held }, { deps }) => {
@@ -36,9 +36,8 @@ export const COURSE_HANDLERS = {
     // Another server may have connected the course, or changed the roster.
     const classroom = (await deps.classes.latest(code)) ?? found;
     if (classroom.course.current?.key !== launch.course.key) return refused('no-course');
-    const token = await (launch.role === 'student'
-      ? classroom.studentAccounts.linkFor(launch.account, again, newToken())
-      : teachersToken(classroom, launch, again, held));
+    if (launch.role !== 'teacher') return refused('no-course-role');
+    const token = await teachersToken(classroom, launch, again, held);
     return token === null || typeof token === 'string' ? { ok: true, token } : token;
   }),
 
@@ -92,6 +91,10 @@ async function run(classroom: Classroom, command: CourseCommand, { launches }: L
     }
     case 'disconnect':
       return course.disconnect();
+    case 'set-address': {
+      const address = command.address === null ? undefined : courseAddress(command.address);
+      return address === null ? refused('bad-address') : course.setEntrance({ address });
+    }
     case 'approve': {
       const teacher = course.teachers.find(({ person }) => person === command.person);
       if (teacher === undefined) return refused('changed-meanwhile');
@@ -101,6 +104,13 @@ async function run(classroom: Classroom, command: CourseCommand, { launches }: L
     case 'decline':
       return course.removeTeacher(command.person);
   }
+}
+
+/** Null unless it is a web address that every student may be sent. Some of Moodle's addresses hold their user's session key. */
+function courseAddress(pasted: string): string | null {
+  const url = URL.parse(pasted.trim());
+  const isSafe = url !== null && /^https?:$/.test(url.protocol) && url.username === '' && !/sesskey/i.test(url.href);
+  return isSafe ? url.href : null;
 }
 
 /** `as` is a member's id, or the role of a new colleague. */

@@ -10,7 +10,7 @@ import {
   type ScoreSources,
 } from '#shared/class/lms/scores.ts';
 import { columnTitle } from '#shared/class/marks/column-titles.ts';
-import type { GradebookRow } from '#shared/class/marks/gradebook.ts';
+import { isCounted, type GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { isColumnSealed } from '#shared/class/marks/term-marks.ts';
 import { recordsIn } from '#shared/class/people/records/records.ts';
 import { isLeftOut } from '#shared/class/people/roster/left-out.ts';
@@ -34,6 +34,7 @@ export const GRADES_HANDLERS = {
   previewGrades: asInstructor((classroom, { again }, { deps: { lms }, sees, author }) =>
     withServices(classroom, lms, NEEDS, async (services, course) => {
       const { titles, newcomers, ...marks } = await gather(classroom, services, course, sees, lms.clock);
+      if (isHeldByList(marks)) return refused('unclear-students');
       const sources = { ...marks, scores: (await readScores(lms.store, classroom.code)).scores };
       const changes = await changesIn(sources, again, lms.clock);
       const teacher = classroom.team.find(author.by);
@@ -50,6 +51,7 @@ export const GRADES_HANDLERS = {
   sendGrades: asInstructor((classroom, { again, seen }, { deps: { lms }, sees, author }) =>
     withServices(classroom, lms, NEEDS, async (services, course) => {
       const { titles, ...marks } = await gather(classroom, services, course, sees, lms.clock);
+      if (isHeldByList(marks)) return refused('unclear-students');
       const plan = async (scores: CourseScores) => {
         const sources = { ...marks, scores };
         const changes = await changesIn(sources, again, lms.clock);
@@ -109,6 +111,11 @@ async function gather(
     ]),
     newcomers: members.filter((entry) => !tied.has(entry.lmsId) && !isLeftOut(register, entry)),
   };
+}
+
+/** Whether the list of students who may be somebody else concerns a column that would be sent. */
+function isHeldByList({ book, sealed }: Pick<ScoreSources, 'book' | 'sealed'>): boolean {
+  return book.columns.some((column) => column.unclear && isCounted(column) && !sealed.has(column.id));
 }
 
 async function changesIn(sources: ScoreSources, again: boolean, clock: Clock): Promise<readonly ScoreChange[]> {

@@ -2,7 +2,7 @@
 import { peopleIn } from '#shared/class/homework/attempts.ts';
 import { deletionRequests, isStudent } from '#shared/class/people/students.ts';
 import { clashesBetween } from '#shared/class/people/records/adjustments.ts';
-import { recordViews } from '#shared/class/people/records/records.ts';
+import { isTaken, recordViews } from '#shared/class/people/records/records.ts';
 import { tidyEntry, withoutDuplicates, type StudentKey } from '#shared/class/people/roster/roster.ts';
 import type { Classroom } from '#shared/host/class/whole/classroom.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
@@ -12,8 +12,7 @@ import { newToken } from '#server/system/random-ids.ts';
 import type { Handlers } from '#server/socket/caller.ts';
 import { asInstructor } from '../base/preconditions.ts';
 import { withSection } from '#shared/class/people/sections.ts';
-import { unapprovedIn } from '#shared/class/people/devices/devices.ts';
-import { deviceViews } from '#shared/class/marks/whose-work/conflicts.ts';
+import { joiningAfterUpload } from '#shared/class/people/sign-in/joining.ts';
 
 export const RECORD_HANDLERS = {
   roster: asInstructor(async (classroom, request) => {
@@ -32,7 +31,7 @@ export const RECORD_HANDLERS = {
     return (
       refusal ??
       respondTo((answer) => {
-        classroom.runInternal({ type: 'list', only }, answer);
+        classroom.runInternal({ type: 'joining-set', joining: joiningAfterUpload(classroom.joining, only) }, answer);
       })
     );
   }),
@@ -46,11 +45,8 @@ export const RECORD_HANDLERS = {
         const view = withSection(classroom.state, personalData.register, listed);
         const record = personalData.recordOf(view.record);
         const { adjustments = {}, uploaded = {} } = record ?? {};
-        const unapproved = record === null ? [] : unapprovedIn(personalData.deviceLookup(), record);
         return {
           ...view,
-          ...(record && record.pseudonyms.length > 0 && { devices: deviceViews(classroom.state, record) }),
-          ...(unapproved.length > 0 && { unapproved }),
           ...(Object.keys(adjustments).length > 0 && { adjustments }),
           ...(Object.keys(uploaded).length > 0 && { uploaded }),
         };
@@ -89,12 +85,12 @@ async function rename(classroom: Classroom, who: string, raw: string, key?: Stud
   const name = tidyName(raw);
   if (name === null) return refused('bad-name');
   const identity = personalData.identify({ name, identifier: null });
-  const fits = identity.is === 'settled' ? [...identity.fits, ...[identity.identified ?? []].flat()] : [];
+  const fits = identity.is === 'settled' ? identity.fits : [];
   const others = fits.filter(({ pseudonyms }) => !pseudonyms.includes(who));
   const rivals = enrolment.studentsAmong(others, name);
   if (key === undefined && rivals.some((one) => sameName(personalData.of(one) ?? '', name)))
     return refused('name-taken', { name });
-  const [only] = rivals.length === 0 && others.length === 1 ? others : [];
+  const [only] = others.length === 1 && !others.some(isTaken) ? others : [];
   // Don't match a roster entry by the new name alone if the two records clash, or an override would stop counting.
   const clashes = clashesBetween(only, personalData.recordOf(who) ?? {});
   const wanted = key ?? (clashes.length === 0 ? only?.listed?.key : undefined);

@@ -1,4 +1,4 @@
-/** Handlers for campus sign-in, which yields an instructor's token or a student's personal link (ADR 56). */
+/** Handlers for campus sign-in, which yields an instructor's token or vouches for a student (ADR 56). */
 import type { ClassState } from '#shared/class/whole/types.ts';
 import { OWNER } from '#shared/class/people/team.ts';
 import type { TeacherId } from '#shared/class/base/people.ts';
@@ -10,19 +10,12 @@ import { deriveToken, type SignedInUser } from '#server/sign-in/sign-in.ts';
 import { hashToken, newToken } from '#server/system/random-ids.ts';
 import type { SocketDeps } from '#server/socket/deps.ts';
 import type { Handlers } from '#server/socket/caller.ts';
-import { asInstructor, withClassCode } from '../base/preconditions.ts';
+import { asInstructor } from '../base/preconditions.ts';
 
 export const SIGN_IN_HANDLERS = {
   beginSignIn: ({ deps: { signIn } }, { to, fresh = false }) => ('ok' in signIn ? signIn : signIn.begin(to, fresh)),
 
   finishSignIn: ({ deps: { signIn } }, { flow, response }) => ('ok' in signIn ? signIn : signIn.finish(flow, response)),
-
-  accountLink: withClassCode(async ({ studentAccounts }, { proof, again = false }, { deps }) => {
-    const who = await read(proof, deps);
-    if ('ok' in who) return who;
-    const link = await studentAccounts.linkFor(who.account, again, newToken());
-    return link === null || typeof link === 'string' ? { ok: true, link } : link;
-  }),
 
   waitingAccounts: asInstructor(async ({ studentAccounts, personalData }, { command }) => {
     const refusal = command === undefined ? null : await studentAccounts.run(command, newToken);
@@ -31,7 +24,7 @@ export const SIGN_IN_HANDLERS = {
 
   tieAccount: asInstructor(async (classroom, { proof }, { deps, author: { by } }) => {
     const { state } = classroom;
-    const who = proof === undefined ? null : await read(proof, deps);
+    const who = proof === undefined ? null : await readSignIn(proof, deps);
     const refusal = who === null || 'ok' in who ? who : await tie(classroom, by, who, state);
     if (refusal !== null) return refusal;
     const ties = await classroom.teamAccounts.ties();
@@ -40,7 +33,7 @@ export const SIGN_IN_HANDLERS = {
   }),
 
   accountClasses: async ({ deps }, { proof }) => {
-    const who = await read(proof, deps);
+    const who = await readSignIn(proof, deps);
     if ('ok' in who) return who;
     const classes: AccountClass[] = [];
     for (const classroom of await deps.classes.tiedTo(who.account.person)) {
@@ -52,7 +45,7 @@ export const SIGN_IN_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
-function read(proof: string, { signIn }: SocketDeps): Promise<SignedInUser | Refused> {
+export function readSignIn(proof: string, { signIn }: SocketDeps): Promise<SignedInUser | Refused> {
   return 'ok' in signIn ? Promise.resolve(signIn) : signIn.read(proof);
 }
 
@@ -71,7 +64,7 @@ export async function classCreatorOf(
   mustTie: boolean,
   deps: SocketDeps,
 ): Promise<SignedInUser | Refused | null> {
-  const who = proof === undefined ? null : await read(proof, deps);
+  const who = proof === undefined ? null : await readSignIn(proof, deps);
   const signedIn = who === null || 'ok' in who ? null : who;
   if (signedIn === null && deps.limitsClasses) return refused('sign-in-required');
   if (signedIn === null) return mustTie ? refused('cannot-tie') : null;

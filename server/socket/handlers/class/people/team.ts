@@ -6,6 +6,7 @@ import { refused } from '#shared/wire/refusal.ts';
 import { hashPassphrase, matchesPassphrase } from '#server/system/passphrase-hash.ts';
 import type { Handlers } from '#server/socket/caller.ts';
 import { asInstructor, withClassCode } from '../base/preconditions.ts';
+import { teacherByToken } from '#shared/class/people/students.ts';
 
 export const TEAM_HANDLERS = {
   team: asInstructor(async ({ team }, { command }) => (await team.run(command)) ?? { ok: true }),
@@ -25,7 +26,12 @@ export const TEAM_HANDLERS = {
 
   revokeToken: async ({ deps }, { code, token }) => {
     const classroom = await deps.classes.find(code);
-    return (await classroom?.ownerTokens.revoke(hashToken(token))) ?? { ok: true };
+    if (classroom === null) return { ok: true };
+    const { names, ownerTokens, teamAccounts } = classroom;
+    const hash = hashToken(token);
+    if (names.expects(hash)) return (await names.signOut(hash)) ?? { ok: true };
+    if (teacherByToken(classroom.state, hash) === null) return { ok: true };
+    return (await ownerTokens.revoke(hash)) ?? (await teamAccounts.revokeLaunch(hash)) ?? { ok: true };
   },
 
   recover: withClassCode(async (classroom, { code, passphrase, token }, { throttle }) => {

@@ -1,7 +1,7 @@
-/** An unknown device isn't told of its student's extensions. So it may work after the deadline, which counts only with one. */
+/** Release 0.12.0 took an unknown device's work after the deadline. That work counts only if the student has or gets more time. */
 import { withEntry, withoutEntry } from '../base/collections.ts';
 import { NO_WORK, scopeKey, workIn } from '../evidence/evidence.ts';
-import type { AssignmentTerms, Worksheet, WorkTerms, Overdue } from './homework.ts';
+import type { AssignmentTerms, Worksheet, Overdue } from './homework.ts';
 import type { Person } from '../base/people.ts';
 import { assignmentIn } from './assignments.ts';
 import type { StudentRecord } from '../people/records/records.ts';
@@ -19,30 +19,19 @@ export function overdueOf(
   return overdue && overdue.at >= extension ? overdue : undefined;
 }
 
-/** The same, given the student's extension. An unknown device is shown all its work, or it would learn whether there is one. */
+/** The same, given the student's extension. */
 export function overdueFor(
   state: HomeworkState,
   assignment: number,
   record: StudentRecord,
   person: Person,
 ): Overdue | undefined {
-  return overdueOf(state, assignment, person, record.isUnknown ? Infinity : extensionOf(record, assignment));
+  return overdueOf(state, assignment, person, extensionOf(record, assignment));
 }
 
-/** The events that must precede a person's work at this time. */
-export function noteOverdue(
-  state: HomeworkState,
-  { assignment, person, at, extension, section }: WorkTerms & { assignment: number; person: Person; at: number },
-): readonly HomeworkEvent[] {
-  const terms = assignmentIn(state, assignment);
-  const event = { type: 'overdue-set', assignment, person } as const;
-  if (terms === null || isOpenForStudent(terms, at, extension, section))
-    return state.overdue?.get(assignment)?.has(person) ? [event] : [];
-  if (overdueOf(state, assignment, person, extension)) return [];
-  const { evidence, shelved, activities } = workIn(state.portfolio, { assignment }).get(person) ?? NO_WORK;
-  const solved = state.worksheets.get(assignment)?.get(person)?.solved.length ?? 0;
-  const answers = shelved?.answered ?? evidence.length;
-  return [{ ...event, overdue: { at, ...(section && { section }), answers, solved, activities } }];
+/** The events that must precede a person's new work. It is in time, so all their work counts from now on. */
+export function backInTime(state: HomeworkState, assignment: number, person: Person): readonly HomeworkEvent[] {
+  return state.overdue?.get(assignment)?.has(person) ? [{ type: 'overdue-set', assignment, person }] : [];
 }
 
 /** The work that is still late after this change to an assignment's terms. */
