@@ -1,6 +1,7 @@
 /** A class on a server with campus sign-in. */
 import { onTestFinished } from 'vitest';
 import { signInSettingsFrom } from '#server/sign-in/settings.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { logIn, startCampus, verified, type CampusOptions } from './campus.ts';
 import { accepted, TermClass } from './term-class.ts';
@@ -30,5 +31,12 @@ export async function campusClass(env: Record<string, string> = {}, store?: Stor
   }
 
   const proofOf = async (sub: string): Promise<string> => accepted(await finish(sub)).proof;
-  return { campus, term, ask, begin, finish, proofOf };
+
+  /** Signs a student's browser in with this proof. The answer has its token, or null while the account waits. */
+  async function enter(secret: string, more = {}) {
+    const request = { code: term.code, token: newToken(), by: { kind: 'account', secret }, mine: true, ...more };
+    const answer = await ask('signIn', request);
+    return answer.ok ? { ...answer, token: answer.waits ? null : request.token } : answer;
+  }
+  return { campus, term, ask, begin, finish, proofOf, enter };
 }

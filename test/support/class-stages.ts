@@ -93,14 +93,9 @@ export async function classStages(): Promise<readonly Stage[]> {
     until: null,
   });
   const worksheet = await term.homework(1, { name: 'Dan' }, [false]);
+  const { token: eve } = accepted(await term.browserOf({ name: 'Eve' }));
   const attempt = accepted(
-    await term.phone.request('attempt', {
-      code,
-      assignment: 2,
-      name: 'Eve',
-      role: LESSONS[0].seats[0],
-      token: newToken(),
-    }),
+    await term.phone.request('attempt', { code, assignment: 2, role: LESSONS[0].seats[0], token: eve }),
   );
   await term.nextMeeting();
   await term.teach({ type: 'set-steps', steps: AGENDA });
@@ -120,8 +115,8 @@ export async function classStages(): Promise<readonly Stage[]> {
     { name: 'stranger', code, token: newToken() },
     { name: 'worksheet holder', code, token: worksheet },
     { name: 'attempt holder', code, token: attempt.token, room: attempt.code },
-    { name: 'student without proof', code, token: students[0], isInClass: true },
-    { name: 'student with proof', code, token: students[1], isInClass: true },
+    { name: 'student with a PIN', code, token: students[0], isInClass: true },
+    { name: 'verified student', code, token: students[1], isInClass: true },
     ...team,
     { name: 'owner', code, token: owner.token, isInClass: true },
   ];

@@ -2,6 +2,7 @@
 import { InProcessServer, type Line } from '../../tools/bench/support/in-process-server.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { cellOf } from '#shared/class/marks/gradebook.ts';
+import { PIN } from './by-name.ts';
 import { mortalStore } from './mortal-store.ts';
 import { accepted, entry } from './term-class.ts';
 
@@ -16,9 +17,8 @@ const SECTIONS = { Ana: 'Mon', Ben: 'Tue', Cai: 'Tue' };
 
 export class ClockedClass {
   token = newToken();
-  /** The tokens of the worksheets, by assignment and name. */
-  #sheets = new Map();
-  #devices = new Map();
+  /** The token of each student's browser, by name. */
+  #browsers = new Map();
   #assigned = 0;
 
   static async open() {
@@ -33,6 +33,7 @@ export class ClockedClass {
 
   async openClass() {
     this.token = newToken();
+    this.#browsers.clear();
     this.code = (await this.#ask('openClass', { token: this.token })).code;
     const students = Object.entries(SECTIONS).map(([name, section]) => ({ ...entry(name), section }));
     await this.asInstructor('roster', { students, only: false, mode: 'replace' });
@@ -104,19 +105,22 @@ export class ClockedClass {
 
   /** The student gives the right answer. */
   async answer(name, assignment) {
-    const as = this.#devices.get(name);
-    const sheet = { code: this.code, assignment, token: newToken() };
-    const { token } = await this.#ask('beginWorksheet', { ...sheet, ...(as ? { as } : { name }) });
-    this.#devices.set(name, as ?? token);
-    this.#sheets.set(`${assignment} ${name}`, token);
-    const { worksheet } = await this.#ask('worksheet', { ...sheet, token, command: { type: 'pose' } });
+    const sheet = { code: this.code, assignment, token: await this.#browserOf(name) };
+    await this.#ask('beginWorksheet', sheet);
+    const { worksheet } = await this.#ask('worksheet', { ...sheet, command: { type: 'pose' } });
     const command = { type: 'pick', question: worksheet.quiz.current.id, option: 'a' };
-    await this.#ask('worksheet', { ...sheet, token, command });
+    await this.#ask('worksheet', { ...sheet, command });
+  }
+
+  async #browserOf(name) {
+    const token = this.#browsers.getOrInsert(name, newToken());
+    await this.#ask('attend', { code: this.code, token, name, newPin: PIN, fromHome: true });
+    return token;
   }
 
   /** What a student who has answered is shown: whether they could still work, and whether they see the key. */
   async seenBy(name, assignment) {
-    const token = this.#sheets.get(`${assignment} ${name}`);
+    const token = this.#browsers.get(name);
     const { worksheet, deadline } = await this.#ask('worksheet', { code: this.code, assignment, token });
     return { open: deadline.open, keys: worksheet.quiz.right !== null };
   }

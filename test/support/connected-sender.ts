@@ -41,6 +41,7 @@ export class ConnectedSender {
     const own: typeof STAND_INS = {
       code: this.sender.code,
       token: this.sender.token,
+      newToken: newToken(),
       id: newToken().slice(0, STAND_INS.id.length),
       game: this.line.room?.game?.session ?? classGame,
       classGame,

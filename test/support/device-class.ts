@@ -22,20 +22,22 @@ export async function deviceClass(limits?: object) {
   await term.assign();
 
   const ask = (name, fields) => term.phone.request(name, { code: term.code, ...fields });
+  /** One `attend` request from a new browser, with nothing added to what is `said`. */
   const join = (name: string, said = {}) => ask('attend', { name, token: newToken(), ...said });
-  /** Does homework under a typed name on a new device, and returns that device's token. */
+  /** Does homework in a new browser that signs in under this name, and returns its token. */
   const type = (name: string, assignment: number, answers: readonly boolean[]) =>
-    term.homework(assignment, { name, returning: true }, answers);
+    term.homework(assignment, { name }, answers);
   const adjust = (record: string, column: string, adjustment: object) =>
     term.records({ type: 'adjust', record, columns: [column], adjustment });
-  /** The flagged cells, each as its record and its column. */
-  const flags = async () => ((await term.desk()).flagged ?? []).map(({ record, column }) => `${record} ${column}`);
+  /** The list of students who may be somebody else, after the command if there is one. */
+  const unclear = async (command?: object) =>
+    accepted(await term.instructor.request('unclear', command ? { command } : {}));
   const conflictIn = async (record: string, column: string) =>
     (await term.book()).rows.find((row) => row.record === record)?.conflicts?.[column];
-  /** Looks at all the work in a cell, and may choose the try that counts. */
-  async function settle(record: string, column: string, counts?: string) {
+  /** Looks at all the work in a cell, and chooses the try that counts. */
+  async function settle(record: string, column: string, counts: string) {
     const seen = (await conflictIn(record, column)).entries.map(({ who }) => who);
-    await term.records({ type: 'settle', record, column, seen, ...(counts && { counts }) });
+    await term.records({ type: 'settle', record, column, seen, counts });
   }
   const historyOf = async (record: string, column: string) =>
     accepted(await term.instructor.request('markHistory', { record, column })).changes;
@@ -49,12 +51,25 @@ export async function deviceClass(limits?: object) {
     await term.teach({ type: 'drop-assignment', assignment: (await term.desk()).assignments.at(-1).assignment });
     await term.restart();
   }
-  /** The understanding marks that a device is shown, by column. */
+  /** The understanding marks that a browser is shown, by column. */
   const shownTo = async (token: string) => {
     const { rows } = await term.ownTerm(token);
     return rows[0].marks.map((marks) => marks?.understanding ?? null);
   };
   /** A student's cells in the instructor's gradebook. */
   const cellsOf = async (name: string) => (await term.table()).find((row) => row[0] === name)?.slice(1);
-  return { term, ask, join, type, adjust, flags, conflictIn, settle, historyOf, reopenFromSnapshot, shownTo, cellsOf };
+  return {
+    term,
+    ask,
+    join,
+    type,
+    adjust,
+    unclear,
+    conflictIn,
+    settle,
+    historyOf,
+    reopenFromSnapshot,
+    shownTo,
+    cellsOf,
+  };
 }

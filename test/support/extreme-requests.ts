@@ -13,6 +13,7 @@ import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
 import { FORK_REQUEST, PICTURE_UPLOAD, requestSchemas } from '#shared/wire/schemas.ts';
 import { SHARES } from '#shared/wire/shares.ts';
 import { LESSONS } from './built-in-lessons.ts';
+import { PIN } from './by-name.ts';
 import { OWN_LESSON, PUZZLE, WORKSHOP } from './class-stages.ts';
 import { extremeCases, LARGE, type Case, type Knowledge } from './extreme-values.ts';
 import { png } from './pictures.ts';
@@ -22,6 +23,7 @@ import { scriptLesson } from './script-lesson.ts';
 export const STAND_INS = {
   code: 'ZZZZ99',
   token: 'the-token-of-the-sender'.padEnd(32, '-'),
+  newToken: 'the-token-of-a-new-browser'.padEnd(32, '-'),
   id: 'a-new-command-id',
   game: 'the-game-of-the-sender',
   classGame: 'a-finished-game',
@@ -74,7 +76,7 @@ const KNOWLEDGE: Knowledge = {
   values: {
     code: [STAND_INS.code],
     token: [STAND_INS.token],
-    ...forEach(['invite.token', 'relink.token', 'openClass.token', 'attempt.token', '/forks.token'], newToken()),
+    ...forEach(['invite.token', 'relink.token', 'openClass.token', '/forks.token'], newToken()),
     ...forEach(['teach.id', 'study.id', 'act.id', 'arrange.id'], STAND_INS.id),
     ...forEach(['session', 'sessions'], STAND_INS.classGame, `${STAND_INS.classGame}.${LARGE}`),
     ...forEach(['enter.session', 'act.session', 'arrange.session', 'stuck.session'], STAND_INS.game),
@@ -91,7 +93,9 @@ const KNOWLEDGE: Knowledge = {
     to: ['A1'],
     'claim.evidence': [[]],
     'attack.evidence': [[]],
-    link: [STAND_INS.token],
+    secret: [STAND_INS.token],
+    'attend.token': [STAND_INS.token, STAND_INS.newToken],
+    ...forEach(['pin', 'newPin'], PIN),
     'show-shot.discussion': [2],
     'count-activity.activity': ['ticket'],
     section: ['Mon'],
@@ -99,7 +103,7 @@ const KNOWLEDGE: Knowledge = {
     who: ['s1', 's2', 'p1', 'r1'],
     record: ['r1'],
     records: ['r1'],
-    'merge.from': ['rp2'],
+    ...forEach(['merge.from', 'mergeTries.from', 'keep-apart.record'], 'rs5'),
     into: ['r1'],
     column: ['upload_1'],
     columns: ['meeting_1', 'homework_1'],

@@ -3,6 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import { newToken } from '#server/system/random-ids.ts';
 import type { ClassCommand } from '#shared/class/whole/types.ts';
 import type { ClassSettings } from '#shared/class/meetings/rooms/types.ts';
+import { attendByName } from './by-name.ts';
 import { CLASS_DEFAULTS } from './class-state.ts';
 import type { DashboardView, StudentView } from '#shared/wire/class-view.ts';
 import type { Answer } from '#shared/wire/wire.ts';
@@ -29,9 +30,9 @@ export class LiveStudent extends LivePlayer {
     return this.class;
   }
 
-  /** Comes in, and stays. */
+  /** Joins, or comes back as the student who has this name, and stays. */
   async attend(code: string, name: string, token = newToken()): Promise<Answer<'attend'>> {
-    const answer = await this.request('attend', { code, name, token });
+    const answer = await attendByName((request) => this.request('attend', request), { code, name, token });
     if (answer.ok) await this.enterClass(code, token);
     return answer;
   }

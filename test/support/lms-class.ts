@@ -55,8 +55,14 @@ export async function registeredClass(store?: Store) {
     return { flow, state, idToken: await lms.idToken(sub, nonce, changes, key) };
   }
   const launch = async (sub: string, changes = {}) => accepted(await ask('finishLaunch', await posted(sub, changes)));
-  const enter = async (sub: string, more = {}) =>
-    ask('enterCourse', { code, proof: (await launch(sub)).proof, ...more });
+  /** Comes from the course, as a teacher or a student. The answer has the browser's token, or null while the account waits. */
+  async function enter(sub: string, more = {}) {
+    const { proof: secret } = await launch(sub);
+    if (lms.people[sub].role !== 'student') return ask('enterCourse', { code, proof: secret, ...more });
+    const request = { code, token: newToken(), by: { kind: 'launch', secret }, mine: true, ...more };
+    const answer = await ask('signIn', request);
+    return answer.ok ? { ...answer, token: answer.waits ? null : request.token } : answer;
+  }
   const connect = async (changes = {}, sub = TOVE) =>
     teach('course', { command: { type: 'connect', proof: (await launch(sub, changes)).proof } });
   const importRoster = async () => term.upload(accepted(await teach('courseRoster')).students, 'add');

@@ -9,16 +9,16 @@ import { accepted, type Said, type TermClass } from './term-class.ts';
 
 const QUICK = { ...oneOfficer, id: 'quick', pace: [0, 0], dawn: 0, valley: { ...oneOfficer.valley, walk: [0, 0] } };
 
-/** Returns a function that begins an attempt at it. */
+/** Returns a function that begins an attempt at it, or resumes the student's unfinished one. */
 export async function assignLesson(term: TermClass, until: number | null = null) {
   await term.teach({ type: 'keep-lesson', lesson: QUICK });
   await term.teach({ type: 'assign', lesson: QUICK.id, own: true, title: null, until });
   const assignment = (await term.desk()).assignments.length;
 
   return async function begin(said: Said) {
-    const asked = { code: term.code, assignment, role: 'P1', token: newToken(), ...said };
-    const { code, token } = accepted(await term.phone.request('attempt', asked));
-    const player = Object.assign(new LivePlayer(term.origin, token.slice(0, 8)), { code, token });
+    const { token } = accepted(await term.browserOf(said));
+    const { code } = accepted(await term.phone.request('attempt', { code: term.code, assignment, role: 'P1', token }));
+    const player = Object.assign(new LivePlayer(term.origin, newToken().slice(0, 8)), { code, token });
     onTestFinished(() => player.close());
     accepted(await player.enter());
     await player.until(() => player.room?.phase === 'playing', 'the game');
@@ -34,7 +34,8 @@ export async function assignLesson(term: TermClass, until: number | null = null)
       return token;
     }
     return {
-      /** Earns 100, and returns the attempt's token. */
+      player,
+      /** Earns 100, and returns the browser's token. */
       async playWell(): Promise<string> {
         while (!player.view.ended) await player.do(modelMove(player.view));
         return scored();

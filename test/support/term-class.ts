@@ -13,6 +13,7 @@ import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
+import { attendByName } from './by-name.ts';
 import { instructorAt, LiveStudent, type LiveInstructor } from './live-class.ts';
 import { startServer, type LiveOptions, type LiveServer } from './live-server.ts';
 
@@ -20,7 +21,8 @@ export const DAY = 86_400_000;
 export const STEPS = (['arrive', 'ticket', 'end'] as const).map((kind) => ({ kind, minutes: 3 }));
 const LIMITS = { requestsAtOnce: 1e6, roomsPerConnection: 1e6, passphrasesPerAddress: 1e6 };
 
-export type Said = Omit<Requests['beginWorksheet'], 'code' | 'assignment' | 'token'>;
+/** Who does a homework: the browser with the token `as`, or a new one in which somebody types a name. */
+export type Said = { readonly as: string } | Pick<Requests['attend'], 'name' | 'identifier' | 'namesake'>;
 
 export const entry = (name: string, id: string | null = null, email: string | null = null): RosterEntry => ({
   name,
@@ -42,8 +44,6 @@ export class TermClass {
   #server?: LiveServer;
   #instructor?: LiveInstructor;
   #phone?: LiveStudent;
-  /** The token of the first device that has used each name, as it was typed. */
-  readonly #devices = new Map<string, string>();
   /** They apply from the next restart. */
   options: LiveOptions = {};
 
@@ -82,7 +82,7 @@ export class TermClass {
     this.reconnectPhone();
   }
 
-  /** Pairing two devices may close a connection that has entered as one of them. */
+  /** Signing a browser out closes a connection that has entered with its token. */
   reconnectPhone(): void {
     this.#phone?.close();
     this.#phone = new LiveStudent(this.origin, `phone-${newToken().slice(0, 8)}`);
@@ -184,37 +184,26 @@ export class TermClass {
     ]);
   }
 
-  /** Joins by name, and returns the token. */
+  /** Joins by name, or comes back in a new browser, and enters the class. Returns that browser's token. */
   async attend(name: string): Promise<string> {
-    const { token } = accepted(await this.phone.attend(this.code, name));
-    await this.#remember(name, token);
+    return accepted(await this.phone.attend(this.code, name)).token;
+  }
+
+  /** Signs a new browser in with a student's personal link, and returns its token. `mine`: the work under their name is theirs. */
+  async signIn(record: string, mine = true, token = newToken()): Promise<string> {
+    const by = { kind: 'link', secret: await this.linkOf(record) } as const;
+    accepted(await this.phone.request('signIn', { code: this.code, token, by, mine }));
     return token;
   }
 
-  /** Null if no device has used the name, or that device was signed out. */
-  async deviceOf(name: string): Promise<string | null> {
-    const token = this.#devices.get(name);
-    return token !== undefined && (await this.phone.request('offerPin', { code: this.code, token })).ok ? token : null;
+  /** The browser in which somebody does homework. One that is new signs in from home. */
+  async browserOf(said: Said) {
+    if ('as' in said) return { ok: true, token: said.as } as const;
+    const request = { code: this.code, token: newToken(), fromHome: true, ...said };
+    return attendByName((one) => this.phone.request('attend', one), request);
   }
 
-  async #remember(name: string, token: string): Promise<void> {
-    if ((await this.deviceOf(name)) === null) this.#devices.set(name, token);
-  }
-
-  /** Makes the device with `token` the student's who has the device `first`, and returns its token. */
-  async pair(first: string, token = newToken()): Promise<string> {
-    this.reconnectPhone();
-    const { pin } = accepted(await this.phone.request('offerPin', { code: this.code, token: first }));
-    return accepted(await this.phone.request('pair', { code: this.code, token, pin })).token;
-  }
-
-  /** Signs in with a student's personal link, and returns it. `mine`: the work under their name is theirs. */
-  async signIn(record: string, mine = true): Promise<string> {
-    const link = await this.linkOf(record);
-    return accepted(await this.phone.request('signIn', { code: this.code, link, mine })).token;
-  }
-
-  /** What this device is shown of its student's row in the gradebook. */
+  /** What this browser is shown of its student's row in the gradebook. */
   async ownTerm(token: string) {
     await this.enter(token);
     return accepted(await this.phone.request('ownTerm', {})).gradebook;
@@ -239,16 +228,17 @@ export class TermClass {
     }
   }
 
-  begin(assignment: number, said: Said) {
-    return this.phone.request('beginWorksheet', { code: this.code, assignment, token: newToken(), ...said });
+  /** Begins a worksheet, or goes on with it. Returns the browser's token, or the first refusal. */
+  async begin(assignment: number, said: Said) {
+    const browser = await this.browserOf(said);
+    if (!browser.ok) return browser;
+    const begun = await this.phone.request('beginWorksheet', { code: this.code, assignment, token: browser.token });
+    return begun.ok ? browser : begun;
   }
 
-  /** Gives these answers on a worksheet, and returns its token. A student who gives only a name is on their usual device. */
+  /** Gives these answers on a worksheet, and returns the browser's token. */
   async homework(assignment: number, said: Said, answers: readonly boolean[]): Promise<string> {
-    const name = Object.keys(said).join() === 'name' ? said.name : undefined;
-    const as = name === undefined ? null : await this.deviceOf(name);
-    const { token } = accepted(await this.begin(assignment, as === null ? said : { as }));
-    if (name !== undefined && as === null) this.#devices.set(name, token);
+    const { token } = accepted(await this.begin(assignment, said));
     const sheet = { code: this.code, assignment, token };
     for (const isRight of answers) {
       const { worksheet } = accepted(await this.phone.request('worksheet', { ...sheet, command: { type: 'pose' } }));

@@ -2,6 +2,7 @@
 import { expect } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
 import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
+import { PIN } from './by-name.ts';
 import { CappedServer, type Report } from './capped-server.ts';
 import type { Sender, Stage } from './class-stages.ts';
 import { ConnectedSender, type Reply } from './connected-sender.ts';
@@ -96,16 +97,16 @@ export class TrialServer {
     const { code, meeting, agenda, assignments } = teacher.line.class;
     const token = newToken();
     const student = this.#connect({ name: 'latecomer', code, token, isInClass: true });
-    await student.ask('attend', { code, name: 'Latecomer', token });
+    await student.ask('attend', { code, name: 'Latecomer', token, newPin: PIN });
     await student.enter();
-    await student.ask('beginWorksheet', { code, assignment: assignments.length || 1, as: token, token: newToken() });
+    await student.ask('beginWorksheet', { code, assignment: assignments.length || 1, token });
     const games = agenda.steps.findIndex((step) => traitsOf(step).games !== null);
     for (const to of [agenda.at, Math.max(games, agenda.at + 1)])
       await teacher.command('teach', { type: 'go', from: agenda.at, to });
     await teacher.command('teach', { type: 'next-meeting', from: meeting });
     await teacher.ask('marks', { scope: { meeting } });
     await teacher.ask('material', { part: 0 });
-    for (const name of ['gradebook', 'records']) await teacher.ask(name, {});
+    for (const name of ['gradebook', 'records', 'unclear']) await teacher.ask(name, {});
     await student.ask('ownTerm', {});
   }
 }
