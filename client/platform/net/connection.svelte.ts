@@ -50,7 +50,8 @@ const RESENT: ReadonlySet<RequestName> = new Set([
   'beginWorksheet',
   'worksheet',
   'beginSignIn',
-  'accountLink',
+  'setPin',
+  'revokeToken',
   'accountClasses',
 ]);
 

@@ -46,6 +46,8 @@ const REPEATABLE: ReadonlySet<string> = new Set<RequestName | 'sheets'>([
   'markHistory',
   'sheets',
   'records',
+  'unclear',
+  'mergeTries',
   'links',
   'meeting',
   'lesson',

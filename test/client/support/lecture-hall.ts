@@ -10,6 +10,7 @@ import { playedIn } from '#shared/class/base/protocol.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { ClassPresence } from '#shared/host/class/base/presence.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { PIN } from '../../support/by-name.ts';
 import { PoorLine } from './poor-line.ts';
 import { OFFERED_PROTOCOLS } from './render.ts';
 
@@ -59,7 +60,7 @@ export class LectureHall {
     const place = await this.#ask('openClass', { token: this.#token(), plan });
     const pages = [this.open('desk', place), this.open('desk', place)];
     for (let i = 0; i < students; i += 1) {
-      const request = { code: place.code, name: `Student ${i}`, token: this.#token() };
+      const request = { code: place.code, name: `Student ${i}`, token: this.#token(), newPin: PIN };
       pages.push(this.open('student', await this.#ask('attend', request)));
     }
     await this.pass(1000);
