@@ -23,7 +23,7 @@ import { newStuckReporter } from '../wire/stumbles.ts';
 import type { RuleId } from '../engine/game/verdict.ts';
 
 /** Simulated students have nothing to protect, so they share a PIN. */
-const PIN = '480516';
+export const SIMULATED_PIN = '480516';
 
 type On<Name extends keyof ServerToClient> = (event: Name, listener: ServerToClient[Name]) => void;
 
@@ -151,7 +151,7 @@ export class SimulatedStudent {
   async #catchUp(): Promise<void> {
     const { code, token, name } = this.#options;
     if (this.#class === null || this.#class.absent) {
-      await this.#ask('attend', { code, name, token, newPin: PIN });
+      await this.#ask('attend', { code, name, token, newPin: SIMULATED_PIN });
       await this.#ask('enterClass', { code, token }, (answer) => {
         if (answer.ok && answer.class.role === 'student') this.#class = answer.class;
       });

@@ -1,13 +1,14 @@
 /**
- * npm run --silent bench -- class [--students N] [--seconds N] [--busy] [--devices] [--slow-line] [--beside CHECKOUT]
+ * npm run --silent bench -- class [--students N] [--seconds N] [--busy] [--arrivals] [--slow-line] [--beside CHECKOUT]
  *
  * A class joins from one address, plays battles and goes on to a discussion, under the server's default limits. Prints
  * tables, then one line of JSON.
  *
  * The stages last until everyone has joined (`atOnce`), has a battle (`start`), has played for `--seconds` (`play`), until the
  * dashboard has the shortlist (`discuss`), and until everyone has the first question (`ask`) and has voted (`vote`). `small` has the
- * same for a class of 40. `--busy` puts five busy processes on the server's core. `--devices` measures only a class that comes back on
- * second devices. `--slow-line` measures only a dashboard and a projector that share 2 Mbit/s, and are reloaded after `--seconds`.
+ * same for a class of 40. `--busy` puts five busy processes on the server's core. `--arrivals` measures only a class that joins at
+ * once, with a name and then a PIN, and one that comes back on second devices, each with and without a roster.
+ * `--slow-line` measures only a dashboard and a projector that share 2 Mbit/s, and are reloaded after `--seconds`.
  */
 import { parseArgs } from 'node:util';
 import { LIMITS } from '#server/limits/limits.ts';
@@ -17,7 +18,7 @@ import { ROOT } from '../command.ts';
 import { FullHall } from './support/full-hall.ts';
 import { keepCoreBusy, requireBuilt, startCheckout } from './support/server-process.ts';
 import { slowLineTo } from './support/slow-line.ts';
-import { rounded } from './support/speed.ts';
+import { percentile, rounded } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 import { report, type Targets } from './support/targets.ts';
 
@@ -38,12 +39,18 @@ const TARGETS: Targets = {
     most: 5,
     about: 'The bytes sent while 400 join gradually, relative to 100. In step with the class, it would be 4.',
   },
-  typedGrowth: {
-    most: 5,
-    about:
-      'The CPU time for 400 students who type their names on second devices, relative to 100. In step with the class, it would be 4.',
+  'joining.*.perBeside': {
+    most: 1.25,
+    about: 'The CPU time for 400 students who join at once, relative to the other checkout.',
   },
-  pairedGrowth: { most: 5, about: 'The same if they also pair those devices, and one in ten mistypes the code.' },
+  'secondDevices.*.keptOut': {
+    most: 0,
+    about: 'The students, of 400 on second devices, who aren’t let in. One in ten mistypes their PIN once.',
+  },
+  'secondDevices.*.growth': {
+    most: 5,
+    about: 'The CPU time for those 400, relative to 100. In step with the class, it would be 4.',
+  },
   'reload.seconds': {
     most: 10,
     about: 'Until a dashboard and a projector on one slow line have every room again.',
@@ -57,7 +64,7 @@ const { values } = parseArgs({
     students: { type: 'string' },
     seconds: { type: 'string', default: '180' },
     busy: { type: 'boolean', default: false },
-    devices: { type: 'boolean', default: false },
+    arrivals: { type: 'boolean', default: false },
     'slow-line': { type: 'boolean', default: false },
     beside: { type: 'string' },
   },
@@ -65,6 +72,8 @@ const { values } = parseArgs({
 const STUDENTS = Number(values.students ?? LIMITS.students);
 const SECONDS = Number(values.seconds);
 const SMALL_CLASS = 40;
+/** Each has a new server, and the median counts. */
+const JOIN_TRIALS = 5;
 const BUSY_PROCESSES = 5;
 const SLOW_LINE_BITS = 2e6;
 /** In a gradual join, this many students arrive in a second. */
@@ -93,6 +102,8 @@ function hallsIn(checkout: string) {
   };
 }
 
+type InHall = ReturnType<typeof hallsIn>;
+
 /** Prints a stage's figures as soon as it is over. */
 async function shown<Figures>(name: string, stage: Promise<Figures>): Promise<Figures> {
   const figures = await stage;
@@ -115,28 +126,51 @@ const meeting = (title: string, students: number) => async (hall: FullHall) => {
 };
 
 /** The bytes that are sent while 400 students join gradually, relative to 100 who come at the same pace. */
-async function joinGrowthIn(inHall: ReturnType<typeof hallsIn>) {
+async function joinGrowthIn(inHall: InHall) {
   const bytesFor = (students: number) => inHall((hall) => hall.bytesToJoin(students, students / ARRIVALS));
   const few = await bytesFor(100);
   const many = await bytesFor(400);
   return { joinMB: { 100: rounded(few / 1e6), 400: rounded(many / 1e6) }, joinGrowth: rounded(many / few) };
 }
 
-/** The CPU time for 400 students who come back on second devices, relative to 100. */
-async function deviceGrowthIn(inHall: ReturnType<typeof hallsIn>) {
-  const costsFor = async (pairs: boolean) => {
-    const stageFor = (students: number) =>
-      inHall(async (hall) => {
-        await hall.join(students, 0);
-        return shown(`${pairs ? 'paired' : 'typed'}, ${students}`, hall.comeBack(pairs));
-      });
-    const few = (await stageFor(100)).serverCpuMs;
-    const many = (await stageFor(400)).serverCpuMs;
-    return { cpuMs: { 100: few, 400: many }, growth: rounded(many / few) };
+/** The CPU time for a class that joins at once. The checkouts take turns, so that a machine whose speed drifts slows them equally. */
+async function joiningIn(inHall: InHall, inBeside: InHall | null, hasRoster: boolean) {
+  const cpuIn = (one: InHall) => one((hall) => hall.cpuToJoin(STUDENTS, hasRoster));
+  const ours: number[] = [];
+  const beside: number[] = [];
+  for (let trial = 0; trial < JOIN_TRIALS; trial += 1) {
+    ours.push(await cpuIn(inHall));
+    if (inBeside !== null) beside.push(await cpuIn(inBeside));
+  }
+  const cpuMs = percentile(ours, 0.5);
+  const besideCpuMs = percentile(beside, 0.5);
+  return { cpuMs, ...(inBeside && { besideCpuMs, perBeside: rounded(cpuMs / besideCpuMs) }) };
+}
+
+/** The class comes back on second devices, and so does one that is a quarter of its size. */
+async function secondDevicesIn(inHall: InHall, hasRoster: boolean) {
+  const stageFor = (students: number) =>
+    inHall(async (hall) => {
+      await hall.join(students, 0, hasRoster);
+      return hall.comeBack();
+    });
+  const few = await stageFor(Math.ceil(STUDENTS / 4));
+  const { keptOut, allInSeconds, serverCpuMs } = await stageFor(STUDENTS);
+  return { keptOut, allInSeconds, cpuMs: serverCpuMs, growth: rounded(serverCpuMs / few.serverCpuMs) };
+}
+
+async function withAndWithoutRoster<Figures>(title: string, measure: (hasRoster: boolean) => Promise<Figures>) {
+  const figures = { noRoster: await measure(false), roster: await measure(true) };
+  console.log(title);
+  console.table(figures);
+  return figures;
+}
+
+async function arrivalsIn(inHall: InHall, inBeside: InHall | null) {
+  return {
+    joining: await withAndWithoutRoster('Joining', (hasRoster) => joiningIn(inHall, inBeside, hasRoster)),
+    secondDevices: await withAndWithoutRoster('Second devices', (hasRoster) => secondDevicesIn(inHall, hasRoster)),
   };
-  const typed = await costsFor(false);
-  const paired = await costsFor(true);
-  return { typedCpuMs: typed.cpuMs, typedGrowth: typed.growth, pairedCpuMs: paired.cpuMs, pairedGrowth: paired.growth };
 }
 
 async function reloadOnSlowLine(hall: FullHall) {
@@ -155,8 +189,8 @@ const inOther = values.beside === undefined ? null : hallsIn(values.beside);
 await buildIfStale();
 const inOurs = hallsIn(ROOT);
 
-if (values.devices) {
-  report(await deviceGrowthIn(inOurs), TARGETS);
+if (values.arrivals) {
+  report(await arrivalsIn(inOurs, inOther), TARGETS);
   process.exit(0);
 }
 
@@ -168,7 +202,7 @@ if (values['slow-line']) {
 const others = values.students === undefined && {
   overHalfAMinute: await inOurs((hall) => shown('overHalfAMinute', hall.join(STUDENTS, 30))),
   ...(await shown('joinGrowth', joinGrowthIn(inOurs))),
-  ...(await deviceGrowthIn(inOurs)),
+  ...(await arrivalsIn(inOurs, inOther)),
   small: await inOurs(meeting('This checkout', SMALL_CLASS)),
 };
 const ours = await inOurs(meeting('This checkout', STUDENTS));

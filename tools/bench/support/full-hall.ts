@@ -7,7 +7,7 @@ import { isTeachable } from '#shared/class/base/protocol.ts';
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { habitOf, REHEARSAL_STUDENTS } from '#shared/simulation/casts.ts';
-import { SimulatedStudent } from '#shared/simulation/student.ts';
+import { SIMULATED_PIN, SimulatedStudent } from '#shared/simulation/student.ts';
 import type { StudentView } from '#shared/wire/class-view.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
@@ -23,8 +23,8 @@ const TICK_MS = 200;
 const PROBE_MS = 1000;
 /** A server that only answers pings stays below this. */
 const REST = { ms: 1000, cpuMs: 100 };
-/** One student in this many mistypes their code once. */
-const TYPO_EVERY = 10;
+/** One student in this many mistypes their PIN once. */
+const TYPO = { every: 10, pin: '480561' };
 const STUCK_MS = 180_000;
 
 type Accepted<Name extends RequestName> = Extract<Answer<Name>, { ok: true }>;
@@ -63,7 +63,7 @@ class Page {
     this.socket.io.on('open', () =>
       this.socket.io.engine.on('message', (text) => (hall.received += Buffer.byteLength(text as string))),
     );
-    // The server tells a page that must enter again, as after pairing, and then ends its connection.
+    // The server tells a page that must enter again, and then ends its connection.
     let isMoving = false;
     this.on('outOfClass', (reason) => (isMoving = reason === 'moved'));
     this.on('connect', () => (isMoving = false));
@@ -87,20 +87,22 @@ class Page {
     });
   }
 
-  /** Sends the request again after a drop. Throws if it is refused. */
-  async ask<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<Accepted<Name>> {
+  /** Sends the request again after a drop. */
+  async send<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<Answer<Name>> {
     await this.ready();
     const answer = (await this.socket.emitWithAck(String(name), request).catch(() => null)) as Answer<Name> | null;
-    if (answer?.ok === false) throw new Error(`${name} was refused: ${answer.code}`);
-    return answer === null ? this.ask(name, request) : answer;
+    return answer ?? this.send(name, request);
+  }
+
+  /** Like `send`, but throws if the request is refused. */
+  async ask<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<Accepted<Name>> {
+    const answer = await this.send(name, request);
+    if (!answer.ok) throw new Error(`${name} was refused: ${answer.code}`);
+    return answer as Accepted<Name>;
   }
 }
 
-interface FirstDevice {
-  readonly page: Page;
-  readonly name: string;
-  readonly token: string;
-}
+const nameOf = (student: number): string => `Student ${student + 1}`;
 
 export class FullHall {
   readonly server: ServerProcess;
@@ -118,7 +120,6 @@ export class FullHall {
   readonly waits: { readonly name: RequestName; readonly ms: number }[] = [];
   readonly #pages: Page[] = [];
   readonly #students: { waiting: number; isPlaying: boolean; isAsked: boolean }[] = [];
-  readonly #devices: FirstDevice[] = [];
   readonly #timers: NodeJS.Timeout[] = [];
   readonly #plan: readonly MeetingStep[];
   #code = '';
@@ -143,11 +144,8 @@ export class FullHall {
   }
 
   /** Opens the class, and the students join it at an even pace over `seconds`. */
-  async join(students: number, seconds: number) {
-    const opener = new Page(this);
-    this.#code = (await opener.ask('openClass', { token: this.#token, plan: [...this.#plan] })).code;
-    opener.socket.disconnect();
-    await this.#openDashboards();
+  async join(students: number, seconds: number, hasRoster = false) {
+    await this.#open(hasRoster ? students : 0);
     const cpu = this.server.cpu();
     const from = performance.now();
     const took = await Promise.all(
@@ -171,13 +169,28 @@ export class FullHall {
     return this.received;
   }
 
-  /** Everybody opens the class on a second device at once, and types their name. With `pairs`, they then enter a code from the first. */
-  async comeBack(pairs: boolean) {
+  /** The server's CPU time for a class that joins at once, from rest to rest. It includes the views that follow the last answer. */
+  async cpuToJoin(students: number, hasRoster: boolean): Promise<number> {
+    await this.#open(hasRoster ? students : 0);
     await this.#serverRests();
-    return this.#measure(async () => {
-      await Promise.all(this.#devices.map((first, i) => this.#comeBack(first, pairs, i % TYPO_EVERY === 0)));
+    const { serverCpuMs } = await this.#measure(async () => {
+      await Promise.all(Array.from({ length: students }, (_, i) => this.#arrive(i)));
+      await until(() => this.#students.every(({ waiting }) => waiting === students));
       await this.#serverRests();
       return {};
+    });
+    return serverCpuMs;
+  }
+
+  /** Everybody opens the class on a second device at once, and types their name and then their PIN. */
+  async comeBack() {
+    await this.#serverRests();
+    return this.#measure(async () => {
+      const from = performance.now();
+      const areIn = await Promise.all(this.#students.map((_, i) => this.#comeBack(i)));
+      const allInSeconds = rounded((performance.now() - from) / 1000);
+      await this.#serverRests();
+      return { allInSeconds, keptOut: areIn.filter((isIn) => !isIn).length };
     });
   }
 
@@ -283,6 +296,22 @@ export class FullHall {
     return since === null ? ms : ms + performance.now() - since;
   }
 
+  /** `listed`: the number of names on the roster, if it is to have one. */
+  async #open(listed: number): Promise<void> {
+    const opener = new Page(this);
+    this.#code = (await opener.ask('openClass', { token: this.#token, plan: [...this.#plan] })).code;
+    opener.socket.disconnect();
+    await this.#openDashboards();
+    if (listed === 0) return;
+    const students = Array.from({ length: listed }, (_, i) => ({
+      name: nameOf(i),
+      id: String(20_270_000 + i),
+      email: `student${i}@students.example.edu`,
+      username: `student${i}`,
+    }));
+    await this.#desk.page.ask('roster', { students, only: true });
+  }
+
   #teach(command: Requests['teach']['command']): Promise<unknown> {
     return this.#desk.page.ask('teach', { id: newToken(), command });
   }
@@ -309,32 +338,29 @@ export class FullHall {
     return { page, dashboard };
   }
 
-  async #comeBack(first: FirstDevice, pairs: boolean, mistypes: boolean): Promise<void> {
-    const code = this.#code;
-    const { name } = first;
-    const token = newToken();
+  async #comeBack(i: number): Promise<boolean> {
+    const credential = { code: this.#code, token: newToken() };
+    const named = { ...credential, name: nameOf(i) };
     const page = new Page(this);
     this.#pages.push(page);
-    await page.ask('look', { code });
-    await page.ask('claim', { code, name, token, again: false });
-    await page.ask('enterClass', { code, token });
-    if (!pairs) return;
-    const { pin } = await first.page.ask('offerPin', { code, token: first.token });
-    if (mistypes) await page.socket.emitWithAck('pair', { code, token, pin: '00000000' });
-    await page.ask('pair', { code, token, pin });
-    await page.ask('enterClass', { code, token });
+    await page.ask('look', { code: this.#code });
+    await page.send('attend', named);
+    if (i % TYPO.every === 0) await page.send('attend', { ...named, pin: TYPO.pin });
+    await page.send('attend', { ...named, pin: SIMULATED_PIN });
+    const entered = await page.send('enterClass', credential);
+    return entered.ok && entered.class.role === 'student' && entered.class.name === named.name;
   }
 
   async #arrive(i: number): Promise<void> {
     const code = this.#code;
-    const name = `Student ${i + 1}`;
+    const name = nameOf(i);
     const token = newToken();
     const page = new Page(this);
     const seen = { waiting: 0, isPlaying: false, isAsked: false };
     this.#pages.push(page);
     await page.ask('look', { code });
-    await page.ask('attend', { code, name, token });
-    this.#devices.push({ page, name, token });
+    const named = await page.send('attend', { code, name, token });
+    if (!named.ok) await page.ask('attend', { code, name, token, newPin: SIMULATED_PIN });
     const habit = habitOf(REHEARSAL_STUDENTS[i % REHEARSAL_STUDENTS.length] ?? { habit: 'correct' }, CONCEPTS);
     const options = { code, name, token, habit, seed: name, pace: () => PACE };
     const student = new SimulatedStudent(PROTOCOLS.filter(isTeachable), page, options);

@@ -6,6 +6,7 @@ import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import type { RequestName } from '#shared/wire/schemas.ts';
+import { SIMULATED_PIN } from '#shared/simulation/student.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { SocketIoClient } from './socket-io-client.ts';
 
@@ -23,6 +24,7 @@ const ROSTER = Array.from({ length: 400 }, (_, i) => ({
 /** A lesson in ASCII, because this client's socket sends nothing else. */
 const LESSON: unknown = JSON.parse(JSON.stringify({ ...oneOfficer, id: 'own' }).replaceAll(/[^ -~]/g, 'x'));
 const PASSPHRASE = 'correct horse';
+const WRONG_PIN = '730194';
 
 /** A record with as many letters as fit into `bytes`, as JSON. */
 function recordOf(bytes: number): string {
@@ -46,8 +48,7 @@ interface Answer {
   readonly code: string;
   readonly token: string;
   readonly link?: string;
-  readonly pin?: string;
-  readonly links?: readonly { readonly link: string }[];
+  readonly links?: readonly { readonly record: string; readonly link: string }[];
   readonly log?: { readonly session: string } | null;
 }
 
@@ -106,12 +107,11 @@ const teaching: Trade = async (client, socket) => {
   const ask = (name: RequestName, payload: object) => client.ask(socket, name, payload);
   const { code, token } = await ask('openClass', { token: newToken(), passphrase: PASSPHRASE });
   await ask('enterClass', { code, token });
-  const pupil = await ask('attend', { code, name: 'pupil', token: newToken() });
-  const { pin } = await ask('offerPin', { code, token: pupil.token });
-  await ask('pinStatus', { code, token: pupil.token, pin });
-  await ask('pair', { code, token: newToken(), pin });
-  await ask('namesake', { code, token: pupil.token });
-  await ask('dropName', { code, token: pupil.token });
+  const pupil = await ask('attend', { code, name: 'pupil', token: newToken(), newPin: SIMULATED_PIN });
+  for (const pin of [WRONG_PIN, SIMULATED_PIN]) await ask('attend', { code, name: 'pupil', token: newToken(), pin });
+  await ask('setPin', { code, token: pupil.token, pin: SIMULATED_PIN });
+  const typo = await ask('attend', { code, name: 'pupli', token: newToken(), newPin: SIMULATED_PIN });
+  await ask('dropName', { code, token: typo.token });
   await ask('nudge', { student: 's1' });
   await ask('hint', { student: 's1' });
   await ask('nameStudent', { student: 's1', name: 'other' });
@@ -141,9 +141,9 @@ const teaching: Trade = async (client, socket) => {
   await client.post('shares/game', JSON.stringify({ code, token, session }));
   await client.post('shares/titles', JSON.stringify({ code, token, sessions: [session] }));
   await ask('results', { assignment: 1 });
-  await ask('attemptEvidence', { code, token: attempt.token });
-  const worksheet = { code, assignment: 2, token: newToken() };
-  await ask('beginWorksheet', { ...worksheet, name: 'solver' });
+  await ask('attemptEvidence', { code, token: attempt.token, room: attempt.code });
+  const worksheet = { code, assignment: 2, token: attempt.token };
+  await ask('beginWorksheet', worksheet);
   await ask('worksheet', worksheet);
   await ask('marks', { scope: { meeting: 1 } });
   await ask('evidence', { scope: { meeting: 1 }, who: 's1' });
@@ -155,6 +155,9 @@ const teaching: Trade = async (client, socket) => {
   for (const name of ['session', 'deleteSession'] as const) await ask(name, { session });
   await ask('roster', { students: ROSTER, only: true });
   const { links } = await ask('links', {});
+  const records = links?.map(({ record }) => record) ?? [];
+  await ask('mergeTries', { from: records[0], into: records[1] });
+  await ask('unclear', { command: { type: 'merge-all', records } });
   await ask('markHistory', { record: 'r1', column: 'meeting_1' });
   for (const name of ['meeting', 'recap'] as const) await ask(name, { meeting: 1 });
   await ask('gameResults', {});
@@ -167,7 +170,6 @@ const teaching: Trade = async (client, socket) => {
   await ask('studentWork', { record: 'r1' });
   await ask('beginSignIn', { to: 'http://127.0.0.1/' });
   await ask('finishSignIn', { flow: newToken(), response: '' });
-  await ask('accountLink', { code, proof: newToken() });
   await ask('accountClasses', { proof: newToken() });
   await ask('tieAccount', {});
   await ask('waitingAccounts', {});
@@ -182,20 +184,21 @@ const teaching: Trade = async (client, socket) => {
   await ask('passphrase', { passphrase: PASSPHRASE });
   await ask('relink', { token: newToken() });
   await ask('recover', { code, passphrase: PASSPHRASE, token });
-  const student = await ask('signIn', { code, link: links?.[0]?.link });
-  await ask('enterClass', { code, token: student.token });
+  const student = { code, token: newToken() };
+  await ask('signIn', { ...student, by: { kind: 'link', secret: links?.[0]?.link }, mine: true });
+  await ask('enterClass', student);
   await ask('ownTerm', {});
   await ask('puzzleProgress', { puzzle: 'accept-everything', moves: [], lost: false, hinted: false });
   await ask('enterClass', { code, token });
   await ask('teach', { id: newToken(), command: { type: 'go', from: 2, to: 3 } });
   for (const stage of ['talk', 'second-vote'])
     await ask('teach', { id: newToken(), command: { type: 'advance-discussion', discussion: 1, stage } });
-  await ask('enterClass', { code, token: student.token });
+  await ask('enterClass', student);
   await ask('study', { id: newToken(), command: { type: 'vote', discussion: 1, option: 'a' } });
   await ask('reason', { discussion: 1, text: 'Because' });
   await ask('enterClass', { code, token });
   await ask('showReason', { discussion: 1, student: 's1', line: null });
-  await ask('revokeToken', { code, token: newToken() });
+  await ask('revokeToken', student);
   await ask('deleteClass', { code });
 };
 
@@ -215,14 +218,15 @@ const TRADES: readonly Trade[] = [
     }
     await client.arrange(socket, { type: 'settle', settings: SETTINGS });
   },
-  // Joins the class under new names, and guesses the names of its students.
+  // Joins the class under new names, and guesses the PINs of its students.
   async (client, socket, i) => {
+    const { code } = client;
     const token = newToken();
-    const { ok } = await client.ask(socket, 'attend', { code: client.code, name: `x${i} ${token}`, token });
-    if (ok) await client.ask(socket, 'enterClass', { code: client.code, token });
+    const { ok } = await client.ask(socket, 'attend', { code, name: `x${i} ${token}`, token, newPin: SIMULATED_PIN });
+    if (ok) await client.ask(socket, 'enterClass', { code, token });
     await client.ask(socket, 'stuck', { on: null });
     await client.ask(socket, 'study', { id: newToken(), command: { type: 'leave' } });
-    await client.ask(socket, 'claim', { code: client.code, name: `Student ${i % 40}`, token, again: true });
+    await client.ask(socket, 'attend', { code, name: `Student ${i % 40}`, token: newToken(), pin: WRONG_PIN });
   },
   (client, socket) => client.ask(socket, 'openClass', { token: newToken() }),
   (client, socket, i) => client.ask(socket, 'look', { code: `ZZ${String(i % 10_000).padStart(4, '2')}` }),
@@ -279,9 +283,10 @@ export class HostileClient {
     return this.ask(socket, 'enter', { code, token, session: null, have: 0 });
   }
 
-  attempt(socket: SocketIoClient, code: string): Promise<Answer> {
+  async attempt(socket: SocketIoClient, code: string): Promise<Answer> {
     const token = newToken();
-    return this.ask(socket, 'attempt', { code, assignment: 1, name: `x${token}`, role: 'P1', token });
+    await this.ask(socket, 'attend', { code, name: `x${token}`, token, newPin: SIMULATED_PIN, fromHome: true });
+    return this.ask(socket, 'attempt', { code, assignment: 1, role: 'P1', token });
   }
 
   act(socket: SocketIoClient, command: object): Promise<Answer> {

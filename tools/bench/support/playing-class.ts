@@ -3,6 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { newToken } from '#server/system/random-ids.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import { SIMULATED_PIN } from '#shared/simulation/student.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { SocketIoClient } from './socket-io-client.ts';
 
@@ -47,7 +48,7 @@ export class PlayingClass {
       const own = newToken();
       let place: { readonly room: string } | null = null;
       const line = await connect((view) => ({ place } = view as { readonly place: typeof place }));
-      await ask(line, 'attend', { code, name: `Student ${i + 1}`, token: own });
+      await ask(line, 'attend', { code, name: `Student ${i + 1}`, token: own, newPin: SIMULATED_PIN });
       await ask(line, 'enterClass', { code, token: own });
       const room = async (): Promise<string> => {
         while (place === null) await wait(20);

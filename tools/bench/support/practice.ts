@@ -44,7 +44,7 @@ export function practise(way: 'guesses' | 'learns', concepts: readonly Concept[]
 
   const context = { fresh: [], playing: new Set<string>(), now };
   apply(decideClass(protocols, state, { type: 'assign', task, title: null, until: null }, context));
-  apply(decideClassInternal(protocols, state, { type: 'begin-worksheet', ...sheet, token: 'token' }));
+  apply(decideClassInternal(protocols, state, { type: 'begin-worksheet', ...sheet }));
   for (send({ type: 'pose' }); way === 'learns' || now < 5 * 60_000; send({ type: 'pose' })) {
     const current = quiz()?.current;
     if (current?.answer !== null) break;

@@ -14,7 +14,7 @@ import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { conceptsOf } from '#shared/learning/questions/concepts.ts';
 import type { Habit } from '#shared/simulation/habits.ts';
-import { SimulatedStudent, type StudentSocket } from '#shared/simulation/student.ts';
+import { SIMULATED_PIN, SimulatedStudent, type StudentSocket } from '#shared/simulation/student.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import type { LogFrame } from '#shared/wire/wire.ts';
 import { frozenClass, type FrozenClass } from './frozen-class.ts';
@@ -248,8 +248,8 @@ export class SimulatedTerm {
   /** Plays the lesson without a mistake. */
   #lessonPage(name: string, assignment: number): Page {
     const line = this.server.connect();
-    const token = this.#tokenOf(`${name} ${assignment}`);
-    const dice = new Dice(token);
+    const token = this.#tokenOf(name);
+    const dice = new Dice(this.#tokenOf(`${name} ${assignment}`));
     const [least, most] = this.#rhythm.pace;
     let view: PlayerView | null = null;
     let due = this.server.clock.now() + dice.below(60_000);
@@ -258,10 +258,9 @@ export class SimulatedTerm {
     };
     line.on('log', see);
     const begin = async (): Promise<void> => {
-      // A student who has missed every meeting so far has no device yet.
-      const as = this.#tokenOf(name);
-      await line.ask('attend', { code: this.#code, name, token: as });
-      const begun = await line.ask('attempt', { code: this.#code, assignment, as, role: LESSON.role, token });
+      // A student who has missed every meeting so far hasn't joined yet.
+      await line.ask('attend', { code: this.#code, name, token, newPin: SIMULATED_PIN, fromHome: true });
+      const begun = await line.ask('attempt', { code: this.#code, assignment, role: LESSON.role, token });
       if (!begun.ok) return;
       line.emit('enter', { code: begun.code, token, session: null, have: 0 }, (answer) => {
         const header = answer.ok ? answer.room.game?.header : undefined;
