@@ -109,6 +109,8 @@ export type SignInView =
       readonly name: string;
       /** The token is signed in as this student, by a link or an account. */
       readonly in: boolean;
+      /** Nothing has happened yet, and the token is already this student's, in whatever way it was signed in. */
+      readonly own?: true;
       /** Present until the sender has said whether this work is theirs. */
       readonly typed?: TypedWork;
     };

@@ -14,6 +14,7 @@ import { LIMITS } from '#server/limits/limits.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { settingsWith } from '../../support/live-table.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { PIN } from '../../support/by-name.ts';
 
 const nothing = (): undefined => undefined;
 const clock = fakeClock();
@@ -144,7 +145,7 @@ test('a server with a stale copy of a class removes nobody from a room that anot
   const opened = await here.classes.open('teacher', () => Promise.resolve(''));
   if ('ok' in opened) throw new Error(opened.code);
   const classroom = await there.classes.find(opened.code);
-  await classroom?.admission.attend({ name: 'Ann' }, 'Ann');
+  await classroom?.names.attend({ name: 'Ann', newPin: PIN }, 'Ann');
   await new Promise((resolve) => void classroom?.teach('seat', { type: 'seat', all: false }, resolve));
   await settled();
   const [code = ''] = classroom?.state.rooms ?? [];

@@ -65,15 +65,15 @@ describe('every request', () => {
     for (const [name, request] of WELL_FORMED) {
       for (const key of Object.keys(request)) {
         const may =
-          (optional.includes(key) && name !== 'beginSignIn' && (key !== 'passphrase' || name === 'openClass')) ||
-          ['beginSignIn fresh', 'accountLink again', 'tieAccount proof', 'waitingAccounts command'].includes(
-            `${name} ${key}`,
-          ) ||
+          (optional.includes(key) &&
+            name !== 'beginSignIn' &&
+            name !== 'mergeTries' &&
+            (key !== 'passphrase' || name === 'openClass')) ||
+          ['beginSignIn fresh', 'signIn again', 'signIn mine', 'tieAccount proof'].includes(`${name} ${key}`) ||
+          (name === 'attend' && ['pin', 'newPin', 'fromHome'].includes(key)) ||
           (name === 'ticketAnswers' && key === 'cell') ||
           (name === 'standings' && key === 'scope') ||
-          // The handler asks for a name unless `as` is given.
-          ((name === 'attempt' || name === 'beginWorksheet') && key === 'name') ||
-          ((name === 'worksheet' || name === 'records' || name === 'course') && key === 'command');
+          (['worksheet', 'records', 'unclear', 'course', 'waitingAccounts'].includes(name) && key === 'command');
         expect(accepts(name, without(request, key)), `${name} without ${key}`).toBe(may);
       }
       const { command } = request as { readonly command?: Record<string, unknown> };

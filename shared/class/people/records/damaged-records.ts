@@ -18,6 +18,9 @@ export interface CheckedRows {
   readonly damaged: ReadonlyMap<string, string>;
 }
 
+/** A PIN could be worked out from its hash. Damage may have hit a field's name or its value, so either gives a hash away. */
+const withoutSecrets = (text: string): string => text.replaceAll(/(?<="(?:salt|hash|token)":")[^"]*|[\w-]{43,}/g, '…');
+
 /** Null if nothing is damaged or missing. `pseudonyms`: all that the log knows. */
 export function salvagedRegister(
   roster: CheckedRows,
@@ -60,8 +63,8 @@ export function salvagedRegister(
     const entry = name === undefined ? undefined : { name, id: null, email: null, username: null };
     // Reuse the record's former id, so that it keeps the records merged into it and the homework assigned to it.
     const formerId = /^record (r[sp]?\d+)$/.exec(row)?.[1] ?? /"id":"(r[sp]?\d+)"/.exec(text)?.[1];
-    if (owner === null) add({ pseudonyms: own, entry, damaged: text }, formerId);
-    else mark(owner.parts[0], text);
+    if (owner === null) add({ pseudonyms: own, entry, damaged: withoutSecrets(text) }, formerId);
+    else mark(owner.parts[0], withoutSecrets(text));
   }
   for (const who of strays) add({ pseudonyms: [who], damaged: '' }, `r${who}`);
   for (const [who, text] of names.damaged) if (!COLLEAGUE_ID.test(who)) mark(recordOf(register, who)?.parts[0], text);

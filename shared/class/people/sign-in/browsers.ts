@@ -82,9 +82,12 @@ export function withoutBrowser(register: Register, token: string): Register {
   return withRecords(register, [{ ...part, browsers: part.browsers?.filter((one) => !hasToken(one, token)) }]);
 }
 
-/** Leaving the class has signed a student out everywhere, and coming back mustn't undo that. */
-export function withoutBrowsersOfLeaver(state: PeopleState, register: Register, record: StudentRecord): Register {
-  return leftAs(state, record) === null ? register : withFields(register, record.parts, { browsers: undefined });
+/** Leaving the class signs a student out everywhere, and neither coming back nor a merge undoes that. */
+export function withoutBrowsersOfLeaver(state: PeopleState, register: Register, who: Student): Register {
+  const record = recordOf(register, who);
+  return record === null || leftAs(state, record) === null
+    ? register
+    : withFields(register, record.parts, { browsers: undefined });
 }
 
 /** A new PIN signs out the student's other browsers, except those that came by link or account. */

@@ -1,5 +1,6 @@
 /** The PIN with which a student signs in on another browser: which ones are allowed, and how often one may be guessed. */
 import { plainText } from '#shared/engine/room/typed-text.ts';
+import { DAY_MS, HOUR_MS } from '../../base/calendar-day.ts';
 
 export const PIN_DIGITS = { least: 6, most: 20 };
 
@@ -39,13 +40,18 @@ export const isPin = (stored: StoredPin, pin: string, hash: Hash): boolean =>
   storedPin(pin, stored.salt, hash).hash === stored.hash;
 
 /** A student is allowed ten wrong PINs, and one is forgiven each hour. */
-const MISSES = { most: 10, forgivenMs: 60 * 60_000 };
+const MISSES = { most: 10, forgivenMs: HOUR_MS };
+
+/** The milliseconds until all wrong PINs are forgiven. More than a day can only come from a clock that has since been put back. */
+function unforgivenMs({ forgivenAt = 0 }: StoredPin, now: number): number {
+  return forgivenAt - now > DAY_MS ? 0 : Math.max(0, forgivenAt - now);
+}
 
 /** The milliseconds until this PIN may be tried again. */
-export function waitForPin({ forgivenAt = 0 }: StoredPin, now: number): number {
-  return Math.max(0, forgivenAt - now - (MISSES.most - 1) * MISSES.forgivenMs);
+export function waitForPin(stored: StoredPin, now: number): number {
+  return Math.max(0, unforgivenMs(stored, now) - (MISSES.most - 1) * MISSES.forgivenMs);
 }
 
 export function withMiss(stored: StoredPin, now: number): StoredPin {
-  return { ...stored, forgivenAt: Math.max(stored.forgivenAt ?? 0, now) + MISSES.forgivenMs };
+  return { ...stored, forgivenAt: now + unforgivenMs(stored, now) + MISSES.forgivenMs };
 }

@@ -2,8 +2,7 @@
 import type { RecordId } from '../../base/people.ts';
 import { withWorkDetached } from '../records/merges.ts';
 import { isVerified, NO_CREDENTIALS, recordOf, withFields, type Register } from '../records/records.ts';
-import type { PeopleState } from '../types.ts';
-import { withBrowser, withoutBrowsersOfLeaver } from './browsers.ts';
+import { withBrowser } from './browsers.ts';
 
 /** What has been done under a student's name, which they are asked about at their first verification. */
 export interface TypedWork {
@@ -24,13 +23,11 @@ export interface Verification {
   readonly mine: boolean;
 }
 
-export function withVerifiedBrowser(state: PeopleState, register: Register, verification: Verification): Register {
+export function withVerifiedBrowser(register: Register, verification: Verification): Register {
   const { part, token } = verification;
   const record = recordOf(register, part);
   if (record === null) return register;
-  const cleared = isVerified(record)
-    ? withoutBrowsersOfLeaver(state, register, record)
-    : withFirstVerification(register, verification);
+  const cleared = isVerified(record) ? register : withFirstVerification(register, verification);
   return withBrowser(cleared, part, { token, vouched: true });
 }
 

@@ -17,8 +17,8 @@ import type { PersonalData } from './personal-data.ts';
 import type { PeopleHooks, PeopleLog } from './types.ts';
 
 export interface Arrival {
-  /** The hash of the token of the browser that they have come with. */
-  readonly token: string;
+  /** The hash of a new student's token. The log keeps it, so that a retry finds them if their record was lost in a crash. */
+  readonly token?: string;
   /** They are absent until they enter the class. */
   readonly fromHome: boolean;
   /** The pseudonym under which they had left. */
@@ -55,25 +55,23 @@ export class Admission {
     return !isExpected && isClassFull(decided, register, this.#deps.limits.students) ? refused('class-full') : null;
   }
 
+  async bringIn(record: StudentRecord): Promise<Student | Refused> {
+    return this.refusalFor(record) ?? this.admit(record);
+  }
+
   /** The student's pseudonym for meetings. One who has none gets one, and one who has left comes back. */
-  async bringIn(
-    record: StudentRecord,
-    token: string,
-    name = this.#personalData.nameOf(record),
-  ): Promise<Student | Refused> {
+  admit(record: StudentRecord, name = this.#personalData.nameOf(record)): Promise<Student | Refused> {
     const { decided } = this.#log;
     const student = studentOf(decided, record);
     if (student !== null) return this.#durable(student);
-    const newcomer = { name, part: record.id };
-    return this.refusalFor(record) ?? this.arrive(newcomer, { token, fromHome: true, back: leftAs(decided, record) });
+    return this.arrive({ name, part: record.id }, { fromHome: true, back: leftAs(decided, record) });
   }
 
-  /** The log has the browser's token, so that a retry finds a student whose record was lost in a crash. */
   async arrive(newcomer: Newcomer, { token, fromHome, back = null }: Arrival): Promise<Student | Refused> {
     const { decided } = this.#log;
     const student = back ?? `s${decided.arrivalCount + 1}`;
-    // Rooms tell students apart by this value, and the browser may have been another student's.
-    const key = studentByToken(decided, token) === null ? token : this.#deps.ids.session();
+    // Rooms tell students apart by this key, and the browser may have been another student's.
+    const key = token !== undefined && studentByToken(decided, token) === null ? token : this.#deps.ids.session();
     const arriving = this.#log.record({ type: 'arrive', token: key, student: back, fromHome });
     const isNew = this.#log.decided !== decided && back === null;
     if (isNew) this.#personalData.reserve(student, newcomer);

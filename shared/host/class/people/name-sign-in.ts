@@ -1,6 +1,12 @@
 /** Signs browsers in by a name and a PIN, and out again. Every token here is a hash. */
 import type { Student } from '#shared/class/base/people.ts';
-import { keyholderOf, pinOf, recordOf, withFields, type StudentRecord } from '#shared/class/people/records/records.ts';
+import {
+  keyholderOf,
+  pinOf,
+  withFields,
+  type Register,
+  type StudentRecord,
+} from '#shared/class/people/records/records.ts';
 import type { SelfIdentification } from '#shared/class/people/roster/identify.ts';
 import {
   leftAs,
@@ -8,16 +14,21 @@ import {
   withBrowser,
   withNewPin,
   withoutBrowser,
-  withoutBrowsersOfLeaver,
 } from '#shared/class/people/sign-in/browsers.ts';
-import { placeName, tryPin, type Newcomer, type Placement } from '#shared/class/people/sign-in/joining.ts';
+import {
+  placeName,
+  tryPin,
+  type Newcomer,
+  type PinTried,
+  type Placement,
+} from '#shared/class/people/sign-in/joining.ts';
 import { PIN_DIGITS, pinFault, storedPin, tidyPin, type StoredPin } from '#shared/class/people/sign-in/pin.ts';
 import { MAX_NAMES, nameKey } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import type { Admission } from './admission.ts';
-import type { Edit, Enrolment } from './enrolment.ts';
+import type { Enrolment } from './enrolment.ts';
 import type { PersonalData } from './personal-data.ts';
 import type { PeopleHooks, PeopleLog } from './types.ts';
 
@@ -66,7 +77,7 @@ export class NameSignIn {
     const known = signedInWith(log.decided, personalData.register, token);
     const placed = placeName(personalData.register, personalData.typed, said, admission.joining);
     if (known?.student) return admission.complete(known.student, this.#newcomer(said, token, placed));
-    if (known !== null) return admission.bringIn(known.record, token);
+    if (known !== null) return admission.bringIn(known.record);
     const { name } = said;
     switch (placed.is) {
       case 'ambiguous':
@@ -80,25 +91,23 @@ export class NameSignIn {
       case 'taken':
         if (!placed.by.some(pinOf)) return this.#turnAway(said, refused('no-pin', { name }));
         return said.pin === undefined ? refused('enter-pin', { name }) : this.#return(said, said.pin, token, placed.by);
-      case 'new':
-        return this.#checkNewcomer(said, placed.entry) ?? this.#join(said, token, placed);
+      case 'new': {
+        const arrival = { token, fromHome: said.fromHome === true };
+        return (
+          this.#checkNewcomer(said, placed.entry) ?? admission.arrive(this.#newcomer(said, token, placed), arrival)
+        );
+      }
     }
   }
 
-  #checkNewcomer({ name, newPin, fromHome }: Introduction, entry: StudentRecord | null): Refused | null {
+  #checkNewcomer({ name, pin, newPin, fromHome }: Introduction, entry: StudentRecord | null): Refused | null {
     const { log, admission } = this.#class;
     // Homework stays open in a locked class, so a student who comes for that only goes without a seat.
     const refusal = log.decided.locked && !fromHome ? refused('class-locked') : admission.refusalFor(entry);
     if (refusal !== null) return refusal;
     if (newPin !== undefined) return checkPin(newPin);
-    return admission.joining === 'no-pin' ? null : refused('choose-pin', { name });
-  }
-
-  #join(said: Introduction, token: string, placed: Placement): Promise<Student | Refused> {
-    return this.#class.admission.arrive(this.#newcomer(said, token, placed), {
-      token,
-      fromHome: said.fromHome === true,
-    });
+    // Whoever sends a PIN means to come back, so that never makes a new student.
+    return admission.joining === 'no-pin' && pin === undefined ? null : refused('choose-pin', { name });
   }
 
   #newcomer({ name, newPin }: Introduction, token: string, placed: Placement): Newcomer {
@@ -124,22 +133,23 @@ export class NameSignIn {
     const { log, personalData, enrolment, admission } = this.#class;
     const students = namesakes.map(({ id }) => id);
     const context = { now: this.#deps.wallTime(), hash: this.#deps.ids.tokenHash };
-    let outcome = refused('wrong-pin') as Refused | StudentRecord;
-    const edit: Edit = (before) => {
-      const { register, record, waitMs } = tryPin(before, students, tidyPin(pin), context);
-      const miss =
-        waitMs > 0 ? refused('too-many-pins', { minutes: Math.ceil(waitMs / 60_000) }) : refused('wrong-pin');
-      outcome = record === null ? miss : (this.#checkReturn(said, record) ?? record);
+    const tryOn = (register: Register): PinTried => tryPin(register, students, tidyPin(pin), context);
+    const first = tryOn(personalData.register);
+    if (first.record === null && first.register === personalData.register) return missOf(first);
+    let outcome = missOf(first) as Refused | StudentRecord;
+    const refusal = await enrolment.edit((before) => {
+      const tried = tryOn(before);
+      const { register, record } = tried;
+      outcome = record === null ? missOf(tried) : (this.#checkReturn(said, record) ?? record);
       if ('ok' in outcome) return register;
       const isLockedOut = log.decided.locked && leftAs(log.decided, outcome) !== null;
-      const cleared = withoutBrowsersOfLeaver(log.decided, register, outcome);
-      const parts = recordOf(cleared, outcome.id)?.parts ?? [];
-      const marked = isLockedOut ? withFields(cleared, parts, { lockedOut: true }) : cleared;
+      const marked = isLockedOut ? withFields(register, outcome.parts, { lockedOut: true }) : register;
       return withBrowser(marked, keyholderOf(outcome).id, { token });
-    };
-    const refusal = edit(personalData.register) === personalData.register ? null : await enrolment.edit(edit);
+    });
     if (refusal !== null) return refusal;
-    return 'ok' in outcome ? outcome : admission.bringIn(personalData.recordOf(outcome.id) ?? outcome, token);
+    if ('ok' in outcome) return outcome;
+    const record = personalData.recordOf(outcome.id);
+    return record === null ? refused('bad-token') : admission.admit(record);
   }
 
   /** A student who has left, or was put out, comes back on a newcomer's terms. */
@@ -179,6 +189,10 @@ export class NameSignIn {
     const { ids } = this.#deps;
     return storedPin(tidyPin(pin), ids.session(), ids.tokenHash);
   }
+}
+
+function missOf({ waitMs }: PinTried): Refused {
+  return waitMs > 0 ? refused('too-many-pins', { minutes: Math.ceil(waitMs / 60_000) }) : refused('wrong-pin');
 }
 
 function checkPin(typed: string): Refused | null {

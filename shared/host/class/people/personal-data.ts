@@ -13,7 +13,7 @@ import {
   type Register,
   type StudentRecord,
 } from '#shared/class/people/records/records.ts';
-import { isMeetingPseudonym, type Person, type RecordId } from '#shared/class/base/people.ts';
+import { isMeetingPseudonym, type Person, type RecordId, type Student } from '#shared/class/base/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '#shared/class/people/roster/roster.ts';
 import type { ClassPast } from '#shared/class/base/past.ts';
 import type { PeopleState } from '#shared/class/people/types.ts';
@@ -31,7 +31,12 @@ import { sectionOf, sectionsIn } from '#shared/class/people/sections.ts';
 import { withFirstSections } from '#shared/class/people/roster/first-sections.ts';
 import { NameIndex } from './typed-names.ts';
 import type { PeopleLog, PeopleHooks } from './types.ts';
-import { signedInWith, studentOf, type SignedIn } from '#shared/class/people/sign-in/browsers.ts';
+import {
+  signedInWith,
+  studentOf,
+  withoutBrowsersOfLeaver,
+  type SignedIn,
+} from '#shared/class/people/sign-in/browsers.ts';
 import { withNewcomer, type Newcomer } from '#shared/class/people/sign-in/joining.ts';
 
 export interface StoredPersonalData {
@@ -112,6 +117,7 @@ export class PersonalData {
     this.#rows = roster;
     const stored = registerFromRows(roster, pseudonymsIn(state, hooks.homeworkPseudonyms()), this.of);
     this.#register = hooks.upgrade(withFirstSections(state, stored), this.of);
+    this.signOutLeavers(state.left.keys());
     this.#changes = deps.wallTime();
     // The server may have stopped between logging a deletion and erasing the names.
     const overdue = [...state.deleted].filter((who) => names.has(who) || this.recordOf(who) !== null);
@@ -203,6 +209,11 @@ export class PersonalData {
   release(who: string): void {
     this.typed.set(who, null);
     this.#register = withoutPseudonyms(this.#register, [who]);
+  }
+
+  /** It changes only memory: loading the class does it again, and nobody comes back without an edit, which stores it. */
+  signOutLeavers(students: Iterable<Student>): void {
+    for (const who of students) this.#register = withoutBrowsersOfLeaver(this.#log.state, this.#register, who);
   }
 
   /** Stores the pseudonym's record and name. Null deletes the name. */

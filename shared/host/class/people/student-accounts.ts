@@ -18,7 +18,6 @@ import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import { oneAtATime } from '../../base/one-at-a-time.ts';
 import type { PersonalData } from './personal-data.ts';
-import type { ClassDeps } from '../base/deps.ts';
 import type { Enrolment } from './enrolment.ts';
 import type { Admission } from './admission.ts';
 import type { PeopleHooks } from './types.ts';
@@ -30,22 +29,14 @@ export class StudentAccounts {
   readonly #personalData: PersonalData;
   readonly #enrolment: Enrolment;
   readonly #admission: Admission;
-  readonly #deps: ClassDeps;
   /** Serialises the decisions, because two instructors may decide on the same account at once. */
   readonly #inTurn = oneAtATime();
 
-  constructor(
-    hooks: PeopleHooks,
-    personalData: PersonalData,
-    enrolment: Enrolment,
-    admission: Admission,
-    deps: ClassDeps,
-  ) {
+  constructor(hooks: PeopleHooks, personalData: PersonalData, enrolment: Enrolment, admission: Admission) {
     this.#hooks = hooks;
     this.#personalData = personalData;
     this.#enrolment = enrolment;
     this.#admission = admission;
-    this.#deps = deps;
   }
 
   /** Whether the account is a student's. Otherwise it awaits approval. `again`: this is a retry, so it may have been declined. */
@@ -134,7 +125,7 @@ export class StudentAccounts {
     if (refusal !== null || record === null) return refusal ?? refused('changed-meanwhile');
     const student = await this.#admission.arrive(
       { name, part: record.id, fields: { verified: true, joined: this.#hooks.joinedNow() } },
-      { token: this.#deps.ids.session(), fromHome: true },
+      { fromHome: true },
     );
     if (typeof student === 'string') return null;
     // Joining failed, so put the account back in the queue. Otherwise it would be stored where no instructor can see it.

@@ -9,7 +9,7 @@ import type { SignInView } from '#shared/wire/wire.ts';
 import type { Admission } from './admission.ts';
 import type { Enrolment } from './enrolment.ts';
 import type { PersonalData } from './personal-data.ts';
-import type { PeopleHooks, PeopleLog } from './types.ts';
+import type { PeopleHooks } from './types.ts';
 
 export interface VerifiedRequest {
   /** Finds the stored record that has the link or the account. It is asked again when the edit's turn comes. */
@@ -21,7 +21,6 @@ export interface VerifiedRequest {
 }
 
 interface ClassParts {
-  readonly log: PeopleLog;
   readonly personalData: PersonalData;
   readonly enrolment: Enrolment;
   readonly admission: Admission;
@@ -29,7 +28,7 @@ interface ClassParts {
 }
 
 export async function signInVerified(parts: ClassParts, request: VerifiedRequest): Promise<SignInView | Refused> {
-  const { log, personalData, enrolment, admission, hooks } = parts;
+  const { personalData, enrolment, admission, hooks } = parts;
   const { find, token, mine, preview } = request;
   const record = personalData.recordOf(find(personalData.register)?.id ?? '');
   if (record === null) return refused('bad-personal-link');
@@ -37,7 +36,8 @@ export async function signInVerified(parts: ClassParts, request: VerifiedRequest
   const typed = isVerified(record) ? null : hooks.typedWork(record);
   if (preview || (typed !== null && mine === undefined)) {
     const known = personalData.signedInWith(token);
-    return { name, in: known?.record === record && known.browser.vouched === true, ...(typed && { typed }) };
+    const own = known?.record === record;
+    return { name, in: own && known.browser.vouched === true, ...(own && { own }), ...(typed && { typed }) };
   }
 
   const refusal =
@@ -45,18 +45,16 @@ export async function signInVerified(parts: ClassParts, request: VerifiedRequest
     (await enrolment.tryEdit((register) => {
       const part = find(register)?.id;
       const verification = { token, mine: typed === null || mine === true };
-      return part === undefined
-        ? 'bad-personal-link'
-        : withVerifiedBrowser(log.decided, register, { ...verification, part });
+      return part === undefined ? 'bad-personal-link' : withVerifiedBrowser(register, { ...verification, part });
     }));
   if (refusal !== null) return refusal;
-  const own = personalData.recordOf(record.id);
-  if (own === null) return refused('bad-personal-link');
-  const disowned = record.pseudonyms.filter((who) => !own.pseudonyms.includes(who));
+  const verified = personalData.recordOf(record.id);
+  if (verified === null) return refused('bad-personal-link');
+  const disowned = record.pseudonyms.filter((who) => !verified.pseudonyms.includes(who));
   await enrolment.yieldName(disowned, name);
-  const student = await admission.bringIn(personalData.recordOf(own.id) ?? own, token, name);
+  const student = await admission.admit(personalData.recordOf(verified.id) ?? verified, name);
   if (typeof student !== 'string') return student;
-  await adoptRosterName(parts, own.id, student);
+  await adoptRosterName(parts, verified.id, student);
   return { name, in: true };
 }
 

@@ -20,6 +20,7 @@ import type { ClassPast } from '#shared/class/base/past.ts';
 import { hasSeats, selectableProtocols } from '#shared/engine/game/outline.ts';
 import type { RoomAccess } from '../../room/room-view.ts';
 import { removeClass, streamsUsedBy } from './removal.ts';
+import { passFor } from './room-access.ts';
 import { scopesOf } from '#shared/class/marks/shelves.ts';
 import type { OnCommit } from '../../base/stream-writer.ts';
 import { NewerStream } from '../../base/log-version.ts';
@@ -85,7 +86,7 @@ export class Classes extends Registry<Classroom> {
   async passFor(room: Room, tokenHash: string): Promise<RoomAccess> {
     const code = room.state.class;
     const classroom = code === null ? null : await this.find(code);
-    return classroom?.passFor(room.code, tokenHash) ?? { key: tokenHash };
+    return classroom === null ? { key: tokenHash } : passFor(classroom, room.code, tokenHash);
   }
 
   /** The classes whose teaching team may include this campus account. Unreadable classes are skipped. */

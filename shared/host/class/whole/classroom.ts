@@ -10,10 +10,9 @@ import { sessionStream } from '../../base/stream-names.ts';
 import type { CheckedCommand, Worksheet } from '#shared/class/homework/homework.ts';
 import type { ClassCommand, ClassState, InternalClassCommand } from '#shared/class/whole/types.ts';
 import type { StudentCommand } from '#shared/class/meetings/types.ts';
-import { isRestarted } from '#shared/class/homework/assignments.ts';
 import { peopleIn } from '#shared/class/homework/attempts.ts';
 import type { JoiningRule, Student } from '#shared/class/base/people.ts';
-import { isStudent, teacherByToken } from '#shared/class/people/students.ts';
+import { teacherByToken } from '#shared/class/people/students.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
 import type { ClassGameEntry } from '#shared/class/meetings/rooms/types.ts';
 import { decideWorksheet } from '#shared/class/homework/worksheets.ts';
@@ -29,7 +28,6 @@ import { Admission } from '../people/admission.ts';
 import { HomeworkIdentities } from '../homework/identities.ts';
 import { ticketHolderIn } from '#shared/class/marks/whose-work/meeting-work.ts';
 import { withTryBegun } from '#shared/class/marks/whose-work/begun-tries.ts';
-import type { RoomAccess } from '../../room/room-view.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type ClassViewerId } from '../base/presence.ts';
 import { PersonalData, type StoredPersonalData } from '../people/personal-data.ts';
 import { ClassReasons } from '../meetings/reasons.ts';
@@ -37,6 +35,7 @@ import type { StoredReason } from '#shared/class/meetings/discussion/reason.ts';
 import { ClassRooms } from '../meetings/rooms.ts';
 import { limitWarnings } from './limit-warnings.ts';
 import { PuzzleProgress } from '../meetings/puzzle-progress.ts';
+import { forgetGone } from './removal.ts';
 import { retentionAt } from './retention-policy.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import { reviewGame } from '../marks/game-review.ts';
@@ -84,13 +83,12 @@ import type { SignInView } from '#shared/wire/wire.ts';
 import { WhoseWork } from '../marks/whose-work.ts';
 import { NameSignIn } from '../people/name-sign-in.ts';
 import { signInVerified, type VerifiedRequest } from '../people/verified-sign-in.ts';
-import { followSignIns, keepOneSeat } from './one-seat.ts';
+import { followLeavers, followSignIns, keepOneSeat, type SeatParts } from './one-seat.ts';
+import { roomKeysOf } from './room-access.ts';
 import type { StudentRecord } from '#shared/class/people/records/records.ts';
 
 export type LoadedClass = StoredLog &
   StoredPersonalData & { readonly reasons: readonly StoredReason[]; readonly course: ReadonlyMap<string, string> };
-
-const NO_MEMBER = 'no member';
 
 export class Classroom implements RegistryItem {
   readonly code: string;
@@ -124,6 +122,8 @@ export class Classroom implements RegistryItem {
   readonly #log: WholeLog;
   readonly #rooms: ClassRooms;
   readonly #teaching: TeachingCommands;
+  readonly #seats: SeatParts;
+  readonly roomKeysOf = (tokenHash: string): readonly string[] => roomKeysOf(this, tokenHash);
   readonly held = (): readonly StreamLength[] => [this.#log.held];
   readonly outdated = (): void => this.#log.outdated();
   readonly size = (): number => this.#log.writer.size;
@@ -157,7 +157,7 @@ export class Classroom implements RegistryItem {
       upgrade: (register, nameOf) =>
         upgradeRegister(deps.protocols, log.state, register, { nameOf, tokenHash: deps.ids.tokenHash }),
       afterEdit: async (before, after) => {
-        await followSignIns({ log, presence, personalData: this.personalData, rooms: deps.rooms }, before, after);
+        await followSignIns(this.#seats, before, after);
         await this.course.forgetGone(before, after);
       },
       settleAttempt: (room) => {
@@ -184,6 +184,7 @@ export class Classroom implements RegistryItem {
     const adjustments = new MarkAdjustments(log, personalData, enrolment, deps);
     const whoseWork = new WhoseWork({ log, personalData, enrolment, marker }, deps);
     const letIn = (students: readonly string[]) => this.#letIn(students);
+    this.#seats = { log, presence, personalData, rooms: deps.rooms };
     this.admission = admission;
     this.whoseWork = whoseWork;
     this.names = new NameSignIn(people, deps);
@@ -199,7 +200,7 @@ export class Classroom implements RegistryItem {
     this.access = new TeamAccess(log, personalData, deps);
     this.ownerTokens = new OwnerTokens(log, deps.store);
     this.teamAccounts = new TeamAccounts(log, deps.store);
-    this.studentAccounts = new StudentAccounts(hooks, this.personalData, this.enrolment, this.admission, deps);
+    this.studentAccounts = new StudentAccounts(hooks, this.personalData, this.enrolment, this.admission);
     this.pictures = new ClassPictures(log, deps);
     this.recaps = new Recaps(log, this.marker, CACHE_VERSION, deps);
     this.downtime = new ClassDowntime(log, this.personalData, deps);
@@ -277,30 +278,6 @@ export class Classroom implements RegistryItem {
   signedInAs({ who, token }: ClassViewer): SignedIn | null {
     const signedIn = this.personalData.signedInWith(token);
     return signedIn?.record.pseudonyms.includes(who) ? signedIn : null;
-  }
-
-  /** What a token opens in one of the class's rooms. A room knows a student by a value of the log, which is no way in by itself. */
-  passFor(room: string, tokenHash: string): RoomAccess {
-    if (teacherByToken(this.state, tokenHash)) return this.access.passFor(room, tokenHash);
-    const key = this.#keyFor(room, tokenHash);
-    return { key, isSignedIn: () => this.#keyFor(room, tokenHash) === key };
-  }
-
-  #keyFor(room: string, tokenHash: string): string {
-    const { record, student } = this.personalData.signedInWith(tokenHash) ?? {};
-    const attempt = this.state.attempts.get(room);
-    if (attempt !== undefined) return record?.pseudonyms.includes(attempt.person) ? attempt.token : NO_MEMBER;
-    return this.state.present.get(student ?? '')?.token ?? NO_MEMBER;
-  }
-
-  /** The values by which rooms knew the student with this token. */
-  roomKeysOf(tokenHash: string): readonly string[] {
-    const { present, absent, attempts } = this.state;
-    const pseudonyms = this.personalData.signedInWith(tokenHash)?.record.pseudonyms ?? [];
-    return [
-      ...pseudonyms.flatMap((who) => present.get(who)?.token ?? absent.get(who) ?? []),
-      ...[...attempts.values()].flatMap(({ person, token }) => (pseudonyms.includes(person) ? token : [])),
-    ];
   }
 
   #dashboardViewFor(teacher: Teacher | null, atServer: boolean): DashboardView | null {
@@ -455,13 +432,11 @@ export class Classroom implements RegistryItem {
   /** Runs after a durable change. Deletes what the log no longer refers to, and reconciles the rooms. */
   #changedFrom(before: ClassState): void {
     const { state } = this;
-    const isSamePeople = state.present === before.present && state.absent === before.absent;
-    // A student who has left can be back, in another browser, before the next views are sent.
-    if (!isSamePeople) this.presence.dismiss('removed', ({ who }) => isStudent(before, who) && !isStudent(state, who));
+    followLeavers(this.#seats, before);
     const hasLostVotes = state.deleted !== before.deleted || state.discussions.length < before.discussions.length;
     if (hasLostVotes || state.sitting !== before.sitting) this.reasons.reconcile();
     if (state.sitting > before.sitting) this.recaps.prepare(before.sitting);
-    this.#forgetGone(before).catch((error: unknown) => {
+    forgetGone(this, before).catch((error: unknown) => {
       this.#deps.log.error({ error, class: this.code }, 'failed to delete a name');
     });
     this.team.follow(before);
@@ -485,24 +460,5 @@ export class Classroom implements RegistryItem {
         if (players === null) this.presence.changed();
         else this.presence.changedFor(players);
       });
-  }
-
-  /** Deletes the names and attempts of deleted students, restarted attempts, and the names of people whose homework is all gone. */
-  async #forgetGone(before: ClassState): Promise<void> {
-    const { state } = this;
-    const isErased =
-      state.games !== before.games && [...before.attempts.keys()].some((room) => !state.attempts.has(room));
-    if (state.deleted === before.deleted && state.assignments === before.assignments && !isErased) return;
-    const deleted = [...state.deleted].filter((who) => !before.deleted.has(who));
-    const people = peopleIn(this.decided);
-    const idle = [...peopleIn(before)].filter((person) => !people.has(person));
-    for (const person of idle) this.attempts.forget(person);
-    const attempts = [...before.attempts.values()].filter(
-      ({ assignment, person }) => state.deleted.has(person) || isRestarted(state, assignment, person),
-    );
-    await Promise.all([
-      this.personalData.forget([...new Set([...deleted, ...idle])]),
-      ...attempts.map((attempt) => this.attempts.delete(attempt)),
-    ]);
   }
 }

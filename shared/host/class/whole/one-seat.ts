@@ -1,4 +1,4 @@
-/** Brings a class's connections and seats into line with an edit that has signed browsers out, or changed who is who. */
+/** Brings a class's connections and seats into line after browsers were signed out, or who is who has changed. */
 import {
   recordOf,
   type Register,
@@ -6,12 +6,15 @@ import {
   type StudentRecord,
 } from '#shared/class/people/records/records.ts';
 import { studentOf } from '#shared/class/people/sign-in/browsers.ts';
+import { isStudent } from '#shared/class/people/students.ts';
+import type { ClassState } from '#shared/class/whole/types.ts';
 import type { ClassPresence } from '../base/presence.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { PersonalData } from '../people/personal-data.ts';
 import type { WholeLog } from './log.ts';
+import { reopenRooms } from './room-access.ts';
 
-interface ClassParts {
+export interface SeatParts {
   readonly log: WholeLog;
   readonly personalData: PersonalData;
   readonly presence: ClassPresence;
@@ -26,20 +29,31 @@ export async function keepOneSeat(log: WholeLog, record: StudentRecord): Promise
   if (students.length > 0) await log.record({ type: 'went-home', students });
 }
 
-export async function followSignIns(parts: ClassParts, before: Register, after: Register): Promise<void> {
+/** A student who has left can be back, in another browser, before the next views are sent. So their old ones go at once. */
+export function followLeavers({ log, personalData, presence, rooms }: SeatParts, before: ClassState): void {
+  const { state } = log;
+  if (state.present === before.present && state.absent === before.absent) return;
+  presence.dismiss('removed', ({ who }) => isStudent(before, who) && !isStudent(state, who));
+  const leavers = [...state.left.keys()].filter((who) => !before.left.has(who));
+  if (leavers.length === 0) return;
+  personalData.signOutLeavers(leavers);
+  reopenRooms(rooms, state, new Set(leavers.flatMap((who) => personalData.recordOf(who)?.pseudonyms ?? [])));
+}
+
+export async function followSignIns(parts: SeatParts, before: Register, after: Register): Promise<void> {
   if (before.stored === after.stored) return;
   const changed = [...before.stored.values()].filter((part) => isReassigned(part, after.stored.get(part.id)));
   const pseudonyms = new Set(
     changed.flatMap(({ id }) => [before, after].flatMap((one) => recordOf(one, id)?.pseudonyms ?? [])),
   );
   if (pseudonyms.size === 0) return;
-  const { log, personalData, presence } = parts;
+  const { log, personalData, presence, rooms } = parts;
   presence.dismiss('elsewhere', ({ who, token }) => pseudonyms.has(who) && personalData.signedInWith(token) === null);
   presence.dismiss(
     'moved',
     ({ who, token }) => pseudonyms.has(who) && personalData.signedInWith(token)?.student !== who,
   );
-  reopenRooms(parts, pseudonyms);
+  reopenRooms(rooms, log.decided, pseudonyms);
   for (const record of new Set([...pseudonyms].flatMap((who) => personalData.recordOf(who) ?? [])))
     await keepOneSeat(log, record);
 }
@@ -50,12 +64,4 @@ function isReassigned(before: StoredRecord, after: StoredRecord | undefined): bo
   const hasLostBrowser = before.browsers?.some(({ token }) => !after.browsers?.some((one) => one.token === token));
   const hasLostWork = before.pseudonyms.some((who) => !after.pseudonyms.includes(who));
   return after.into !== before.into || hasLostBrowser === true || hasLostWork;
-}
-
-/** A room doesn't know which browser a connection is. So all of a student's enter again, which one that is signed out can't. */
-function reopenRooms({ log, rooms }: ClassParts, pseudonyms: ReadonlySet<string>): void {
-  for (const room of rooms.ofClass(log.code)) {
-    const members = log.decided.members.get(room.code);
-    room.presence.dismiss('moved', ({ member }) => pseudonyms.has(members?.get(member) ?? ''));
-  }
 }

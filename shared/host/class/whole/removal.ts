@@ -1,9 +1,14 @@
-import type { ClassEvent } from '#shared/class/whole/types.ts';
+/** Deletes what a class has stored: all of it, or what its log no longer refers to. */
+import { isRestarted } from '#shared/class/homework/assignments.ts';
+import { peopleIn } from '#shared/class/homework/attempts.ts';
+import type { ClassEvent, ClassState } from '#shared/class/whole/types.ts';
 import type { Scope } from '#shared/class/base/activities.ts';
 import type { Store } from '../../base/store.ts';
 import { classStream, reasonsStream, roomStream, rosterStream, sessionStream } from '../../base/stream-names.ts';
 import { inSteps } from '../../base/time-slicing.ts';
 import { removeCaches, type ReadingDeps } from './snapshots.ts';
+import type { Attempts } from '../homework/attempts.ts';
+import type { PersonalData } from '../people/personal-data.ts';
 import { removeCourse } from '../lms/connected-course.ts';
 import { releasePictures } from '../material/pictures.ts';
 import { removeAccountTies } from '../people/team-accounts.ts';
@@ -36,4 +41,32 @@ export async function streamsUsedBy({ store, clock }: ReadingDeps, code: string)
     if (opened === undefined || (JSON.parse(opened) as { readonly class?: string }).class === code) streams.push(room);
   }
   return streams;
+}
+
+interface ClassParts {
+  readonly state: ClassState;
+  readonly decided: ClassState;
+  readonly personalData: PersonalData;
+  readonly attempts: Attempts;
+}
+
+/** Deletes the names and attempts of deleted students, restarted attempts, and the names of people whose homework is all gone. */
+export async function forgetGone(
+  { state, decided, personalData, attempts }: ClassParts,
+  before: ClassState,
+): Promise<void> {
+  const isErased =
+    state.games !== before.games && [...before.attempts.keys()].some((room) => !state.attempts.has(room));
+  if (state.deleted === before.deleted && state.assignments === before.assignments && !isErased) return;
+  const deleted = [...state.deleted].filter((who) => !before.deleted.has(who));
+  const people = peopleIn(decided);
+  const idle = [...peopleIn(before)].filter((person) => !people.has(person));
+  for (const person of idle) attempts.forget(person);
+  const gone = [...before.attempts.values()].filter(
+    ({ assignment, person }) => state.deleted.has(person) || isRestarted(state, assignment, person),
+  );
+  await Promise.all([
+    personalData.forget([...new Set([...deleted, ...idle])]),
+    ...gone.map((attempt) => attempts.delete(attempt)),
+  ]);
 }

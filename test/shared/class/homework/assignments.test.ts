@@ -97,11 +97,10 @@ describe('an attempt', () => {
   const decide = (state: ClassState, internal: ReturnType<typeof attempt>) =>
     decideClassInternal(PROTOCOLS, state, internal, 9);
 
-  test('is numbered per person, and a retry with the same token adds none', () => {
+  test('is numbered per person', () => {
     const state = given(assigned(1), attempted('R1'), attempted('R2', 'p2'), attempted('R3'));
     expect(attemptsAt(state, 1).map(({ person, number }) => `${person} ${number}`)).toEqual(['p1 1', 'p2 1', 'p1 2']);
     expect(state.personCount).toBe(2);
-    expect(decide(state, { ...attempt('R4'), token: 'token of R1' })).toEqual({ ok: true, events: [] });
     expect(decide(state, attempt('R4'))).toEqual({ ok: true, events: [attempted('R4')] });
   });
 

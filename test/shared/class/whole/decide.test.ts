@@ -47,17 +47,9 @@ describe('joining a class', () => {
     ]);
   });
 
-  test('replacing a student’s token keeps their identity and seat, also in a locked class', () => {
-    const state = given(...TWO, { type: 'locked', on: true });
-    const rekeyed = events(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'new' }));
-    expect(rekeyed).toEqual([{ type: 'rekeyed', student: 's1', token: 'new' }]);
-    const after = rekeyed.reduce(withEvent, state);
+  test('a token that an earlier release replaced keeps its student’s identity and seat', () => {
+    const after = given(...TWO, { type: 'rekeyed', student: 's1', token: 'new' });
     expect(after.present.get('s1')).toEqual({ token: 'new', place: at('R1', 'P1') });
-  });
-
-  test('replacing the token of an unknown student is refused', () => {
-    const state = given(...arrived(1, 2));
-    refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's7', token: 'new' }), 'unknown-student');
   });
 });
 

@@ -13,12 +13,12 @@ const STATE = `
   agendaEdits term present absent left deleted arrivalCount rooms members round games expired results nights battles scores tracksRules
   turnout closedActivities lessons assignments drafts lastDraft termStart attempts attemptRooms unscored worksheets earlierWork
   quizzes warmUp namedWarmUps personCount portfolio shelves gradebook keepDays discussions tallies highlight agenda standstills
-  clockGaps polls progressSheets chronicles trails hands dealtWith tries overdue pins`;
+  clockGaps polls progressSheets chronicles trails hands dealtWith tries overdue joining`;
 
 const DASHBOARD = `
   role you otherSection team code name meetings planEdits meeting recess absent locked rehearsal settings
-  marching students flagged lockedOut rooms unreadable damaged played lessons assignments drafts warmUp ticket sealed counting countables battles
-  marking keeping warnings discussion highlight agenda roster records sections sittings linksOnly rosterOnly
+  marching students unclear turnedAway lockedOut rooms unreadable damaged played lessons assignments drafts warmUp ticket sealed counting countables battles
+  marking keeping warnings discussion highlight agenda roster records sections sittings joining
   recoverable course waitingAccounts lan stalled asks revisit sheets`;
 
 test('every field of ClassState is on the list reviewed for ending a sitting and deleting a student', () => {
