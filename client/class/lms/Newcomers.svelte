@@ -20,7 +20,7 @@
   async function add(): Promise<void> {
     if (isBusy) return;
     isBusy = true;
-    const upload = { students: [...students], only: view.rosterOnly, mode: 'add' as const };
+    const upload = { students: [...students], only: view.joining === 'roster', mode: 'add' as const };
     const tried = await withRetry(() => model.request('roster', { ...upload, preview: true }));
     if (
       tried.ok &&

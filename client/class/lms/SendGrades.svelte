@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isCounted, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
   import type { SendingView } from '#shared/wire/lms-view.ts';
   import { m } from '#messages';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
@@ -9,6 +10,7 @@
   import type { DashboardProps } from '../base/class-model.svelte.ts';
   import { LiveQuery } from '../base/fetched.svelte.ts';
   import RunningNotice from '../marks/RunningNotice.svelte';
+  import UnclearDialog from '../marks/whose-work/UnclearDialog.svelte';
   import { isMeetingRunning } from '../meetings/running-meeting.ts';
   import Newcomers from './Newcomers.svelte';
   import PlannedScores from './PlannedScores.svelte';
@@ -47,6 +49,7 @@
   const preview = $derived(planned.refusal === null && planned.answer?.again === again ? planned.answer.preview : null);
   const count = $derived(preview?.columns.reduce((sum, { scores }) => sum + scores, 0) ?? 0);
   const hadTrouble = $derived(sending !== null && (sending.left > 0 || sending.refusals.length > 0));
+  const isSent = (column: GradebookColumn): boolean => isCounted(column) && !column.sealed;
 
   function replan(): void {
     planned.answer = null;
@@ -60,47 +63,51 @@
     const reply = await model.request('sendGrades', { again, seen: preview.digest });
     await latest.refresh();
     isBusy = false;
-    refusal = reply.ok ? null : reply;
+    refusal = reply.ok || reply.code === 'unclear-students' ? null : reply;
     if (reply.ok) isFollowing = true;
     else if (!isFollowing) replan();
   }
 </script>
 
-<Dialog title={m.lms_send()} {onclose}>
-  <p class="muted breaks"><bdi>{view.course?.title}</bdi> · {markKindWords(view.marking.gradeBy)}</p>
-  {#if isFollowing && sending !== null}
-    <SendingReport {sending} />
-    <Fault of={latest.refusal} />
-    {#if latest.refusal !== null}
-      <p><button class="button" onclick={() => void latest.refresh()}>{m.keep_again()}</button></p>
-    {/if}
-  {:else}
-    {#if sending !== null && hadTrouble}
-      <section class="framed stack-1 one-column">
-        <h3 class="small muted">{m.lms_last_time()}</h3>
-        <SendingReport {sending} />
-      </section>
-    {/if}
-    {#if isMeetingRunning(view)}<RunningNotice {model} {view} onended={replan} />{/if}
-    <Fault of={planned.refusal ?? latest.refusal ?? refusal} />
-    {#if preview !== null}
-      <PlannedScores {preview} />
-      {#if preview.newcomers.length > 0}
-        <Newcomers {model} {view} students={preview.newcomers} onadded={replan} {onroster} />
+{#if planned.refusal?.code === 'unclear-students' && !isFollowing}
+  <UnclearDialog {model} {view} stop={{ kind: 'send', includes: isSent, resume: replan }} {onclose} />
+{:else}
+  <Dialog title={m.lms_send()} {onclose}>
+    <p class="muted breaks"><bdi>{view.course?.title}</bdi> · {markKindWords(view.marking.gradeBy)}</p>
+    {#if isFollowing && sending !== null}
+      <SendingReport {sending} />
+      <Fault of={latest.refusal} />
+      {#if latest.refusal !== null}
+        <p><button class="button" onclick={() => void latest.refresh()}>{m.keep_again()}</button></p>
       {/if}
-    {:else if (planned.refusal ?? latest.refusal) === null}
-      <p class="quiet" role="status">{m.lms_asking()}</p>
     {:else}
-      <p><button class="button" onclick={() => void latest.refresh().then(replan)}>{m.keep_again()}</button></p>
+      {#if sending !== null && hadTrouble}
+        <section class="framed stack-1 one-column">
+          <h3 class="small muted">{m.lms_last_time()}</h3>
+          <SendingReport {sending} />
+        </section>
+      {/if}
+      {#if isMeetingRunning(view)}<RunningNotice {model} {view} onended={replan} />{/if}
+      <Fault of={planned.refusal ?? latest.refusal ?? refusal} />
+      {#if preview !== null}
+        <PlannedScores {preview} />
+        {#if preview.newcomers.length > 0}
+          <Newcomers {model} {view} students={preview.newcomers} onadded={replan} {onroster} />
+        {/if}
+      {:else if (planned.refusal ?? latest.refusal) === null}
+        <p class="quiet" role="status">{m.lms_asking()}</p>
+      {:else}
+        <p><button class="button" onclick={() => void latest.refresh().then(replan)}>{m.keep_again()}</button></p>
+      {/if}
+      {#if sending !== null}<TickBox label={m.lms_again()} bind:checked={again} />{/if}
+      {#if count > 0}
+        <p class="small">{m.lms_replaces_edits()}</p>
+        <p>
+          <button class="button primary" aria-disabled={isBusy} onclick={() => void send()}>
+            {m.lms_send_count({ count })}
+          </button>
+        </p>
+      {/if}
     {/if}
-    {#if sending !== null}<TickBox label={m.lms_again()} bind:checked={again} />{/if}
-    {#if count > 0}
-      <p class="small">{m.lms_replaces_edits()}</p>
-      <p>
-        <button class="button primary" aria-disabled={isBusy} onclick={() => void send()}>
-          {m.lms_send_count({ count })}
-        </button>
-      </p>
-    {/if}
-  {/if}
-</Dialog>
+  </Dialog>
+{/if}

@@ -10,9 +10,9 @@ export function watchGradebook(of: () => { readonly model: ClassModel; readonly 
     () => model.request('gradebook', {}),
     // The refetch key is a single string, because the view is replaced much more often than any of these values changes.
     () => {
-      const { marking, records, meeting, sittings, agenda, assignments, flagged } = view;
+      const { marking, records, meeting, sittings, agenda, assignments, unclear } = view;
       const progress = [meeting, sittings, agenda.at, isMeetingRunning(view)];
-      return JSON.stringify([marking, records.changes, progress, assignments, flagged, model.status.state]);
+      return JSON.stringify([marking, records.changes, progress, assignments, unclear, model.status.state]);
     },
     {
       // Marks change with every answer during a meeting. The pause keeps the traffic near 50 kB a second.

@@ -1,12 +1,10 @@
 /** Helps the instructor to find a record. It only suggests: the server alone decides who is who. */
-import type { RecordView, RecordCommand } from '#shared/class/people/records/records.ts';
+import type { RecordView } from '#shared/class/people/records/records.ts';
+import { isRespelling } from '#shared/class/people/roster/identify.ts';
+import { searchWordsIn } from '#shared/class/people/roster/near-names.ts';
 import { identifiersOf } from '#shared/class/people/roster/roster.ts';
 import { plainKey, withoutNumber } from '#shared/engine/room/names.ts';
-import { m } from '#messages';
-import { studentRecordLabel } from '../../ui/words/identities.ts';
 import { byName } from '../base/by-name.ts';
-
-export type MergeCommand = Extract<RecordCommand, { type: 'merge' }>;
 
 const MAX_SUGGESTIONS = 5;
 
@@ -23,12 +21,6 @@ export function fitsSearch(record: RecordView, search: string): boolean {
 }
 
 const wordsOf = (record: RecordView): readonly string[] => searchWordsIn(textsOf(record).join(' '));
-
-/** Each Chinese character is a word. A whole class shares its e-mail domain, so that is left out. */
-export function searchWordsIn(whole: string): readonly string[] {
-  const text = whole.replaceAll(/@\S*|'/g, '');
-  return [...new Set(text.match(/\p{Script=Han}|(?:(?!\p{Script=Han})[\p{L}\p{M}])+|\p{N}+/gu))];
-}
 
 /** A short form or a typing mistake usually keeps the start of a word. An initial counts only beside another match. */
 function likeness(a: string, b: string): number {
@@ -53,17 +45,19 @@ export function likelyMatches(record: RecordView, others: readonly RecordView[])
     .map(({ other }) => other);
 }
 
-/** The records that this one can be merged with. Two roster entries never merge, and the record on the roster is the one kept. */
-export function mergesFor(own: RecordView, all: readonly RecordView[]) {
+/** The records that this one can be merged with, the likeliest first. Two roster entries never merge. */
+export function mergeCandidates(own: RecordView, all: readonly RecordView[]): readonly RecordView[] {
   const others = all.filter(({ record, key }) => record !== own.record && (key === undefined || own.key === undefined));
-  const likely = likelyMatches(own, others);
-  const option = (other: RecordView): { readonly label: string; readonly value: MergeCommand } => {
-    const [from, into] = other.key === undefined ? [other, own] : [own, other];
-    return { label: studentRecordLabel(other), value: { type: 'merge', from: from.record, into: into.record } };
-  };
-  const rest = others.filter((one) => !likely.includes(one)).sort(byName);
-  return [
-    { label: m.student_merge_likely(), options: likely.map(option) },
-    { label: m.student_merge_others(), options: rest.map(option) },
-  ];
+  return [...new Set([...likelyMatches(own, others), ...others.toSorted(byName)])];
+}
+
+export const isNumbered = ({ name }: RecordView): boolean => name !== null && withoutNumber(name) !== name;
+
+/** For "Ana Garcia (2)", the student who is called "Ana Garcia", if there is just one. */
+export function firstWithName(namesake: RecordView, all: readonly RecordView[]): RecordView | undefined {
+  const name = withoutNumber(namesake.name ?? '');
+  const called = isNumbered(namesake)
+    ? all.filter((one) => !isNumbered(one) && isRespelling(name, one.name ?? ''))
+    : [];
+  return called.length === 1 ? called[0] : undefined;
 }

@@ -1,3 +1,4 @@
+import type { ColumnId } from '#shared/class/base/columns.ts';
 import type { Cell, GradebookColumn } from '#shared/class/marks/gradebook.ts';
 import { m } from '#messages';
 import { dayWords } from './dates.ts';
@@ -35,6 +36,14 @@ function wordsOf(column: GradebookColumn): Readonly<Record<'name' | 'detail' | '
 export const columnWords = (column: GradebookColumn): string => wordsOf(column).name();
 export const columnDetail = (column: GradebookColumn): string => wordsOf(column).detail();
 
+/** A column's name, where the gradebook isn't at hand. */
+export function columnIdWords(id: ColumnId, { marking }: Pick<DashboardView, 'marking'>): string {
+  const [kind, number, part] = id.split('_');
+  if (kind === 'upload') return marking.uploads?.find((one) => one.id === id)?.title ?? id;
+  if (kind === 'homework') return m.term_homework({ number: Number(number) });
+  return (part === undefined ? m.term_meeting : m.book_continued)({ meeting: Number(number) });
+}
+
 /** Like `cellWords`, but unfinished homework also shows the mark so far. */
 export function cellWordsInFull(cell: Cell, column: GradebookColumn): string {
   const words = cellWords(cell, column);
@@ -64,8 +73,6 @@ export function cellWords({ state, grade, computed, adjustment }: Cell, column: 
       return m.book_incomplete();
     case 'unassigned':
       return m.book_unassigned();
-    case 'withheld':
-      return m.book_not_shown();
     case 'ungraded':
       return m.upload_no_mark();
   }

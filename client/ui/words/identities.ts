@@ -3,7 +3,7 @@ import type { RecordView } from '#shared/class/people/records/records.ts';
 import { grouped, memo } from '#shared/class/base/collections.ts';
 import { identifiersOf, rosterKeysOf, type Identifiers, type RosterEntry } from '#shared/class/people/roster/roster.ts';
 import { plainKey } from '#shared/engine/room/names.ts';
-import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
 
 /** Adds the first identifier, if there is one: "Wang Wei · 0012". */
@@ -33,29 +33,8 @@ export function rosterLabels(roster: readonly RosterEntry[]): ReadonlyMap<string
   });
 }
 
-interface RollEntry {
-  readonly label: string;
-  /** Empty if the student hasn't come to this meeting. A merged record may have come twice. */
-  readonly students: DashboardView['students'];
-}
-
-/** The roster, with the students who have come for each entry. */
-export function rollOf({ roster, students }: Pick<DashboardView, 'roster' | 'students'>): readonly RollEntry[] {
-  const come = grouped(students, ({ key }) => [key]);
-  return [...rosterLabels(roster)].map(([key, label]) => ({ label, students: come.get(key) ?? [] }));
-}
-
-type Device = Pick<StudentOfClass, 'record' | 'is'>;
-
-/** A class's `students` are devices. This keeps one for each student: the latest that is connected, or else the latest. */
-export function oncePerStudent<One extends Device>(devices: readonly One[]): readonly One[] {
-  return [...grouped(devices, ({ record }) => [record]).values()].flatMap(
-    (own) => own.findLast(({ is }) => is === 'here') ?? own.slice(-1),
-  );
-}
-
-export function onlineStudents<One extends Device>(devices: readonly One[]): readonly One[] {
-  return oncePerStudent(devices).filter(({ is }) => is === 'here');
+export function onlineStudents(students: DashboardView['students']): DashboardView['students'] {
+  return students.filter(({ is }) => is === 'here');
 }
 
 /** Everyone who is expected, and how many of them have the class open. Without a roster, earlier students are expected. */
@@ -64,12 +43,10 @@ export function attendanceOf(view: Pick<DashboardView, 'roster' | 'students' | '
   all: number;
 } {
   const { roster, students } = view;
-  const count = (some: DashboardView['absent']): number => new Set(some.map(({ record }) => record)).size;
+  const others = roster.length === 0 ? allStudents(view) : students.filter(({ listed }) => !listed);
   return {
     here: onlineStudents(students).length,
-    all:
-      (view.sittings?.at(-1)?.expected ?? roster.length) +
-      count(roster.length === 0 ? allStudents(view) : students.filter(({ listed }) => !listed)),
+    all: (view.sittings?.at(-1)?.expected ?? roster.length) + new Set(others.map(({ record }) => record)).size,
   };
 }
 

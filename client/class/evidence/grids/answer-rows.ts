@@ -1,4 +1,3 @@
-import { grouped } from '#shared/class/base/collections.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import type { Student, StudentOfClass } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
@@ -38,19 +37,12 @@ interface Secrecy {
   readonly shuffle: string | null;
 }
 
-/**
- * A row for each student, with the answers of the first of their devices that has any. What is hidden is left out of the rows, so
- * that no label, total or order can reveal it.
- */
+/** A row for each student. What is hidden is left out of the rows, so that no label, total or order can reveal it. */
 export function answerRowsOf(
-  devices: readonly Pick<StudentOfClass, 'student' | 'record' | 'name' | 'is'>[],
+  students: readonly Pick<StudentOfClass, 'student' | 'name' | 'is'>[],
   cellsOf: (student: Student) => readonly AnswerCell[],
   { showsAnswers, shuffle }: Secrecy,
 ): readonly AnswerRow[] {
-  const students = [...grouped(devices, ({ record }) => [record]).values()].flatMap((own) => {
-    const shown = own.find(({ student }) => cellsOf(student).some(isAnsweredCell)) ?? own[0];
-    return shown ? { ...shown, isOffline: own.every(({ is }) => is !== 'here') } : [];
-  });
   const ordered =
     shuffle === null
       ? students.toSorted(byName)
@@ -58,10 +50,10 @@ export function answerRowsOf(
           .map((one) => ({ one, lot: new Dice(`${shuffle} ${one.student}`).below(2 ** 30) }))
           .sort((a, b) => a.lot - b.lot)
           .map(({ one }) => one);
-  return ordered.map(({ student, name, isOffline }, i) => ({
+  return ordered.map(({ student, name, is }, i) => ({
     student,
     name: shuffle === null ? (name ?? m.room_nameless()) : m.answers_anonymous({ number: i + 1 }),
-    isOffline,
+    isOffline: is !== 'here',
     cells: cellsOf(student).map((cell) => (showsAnswers || !isAnsweredCell(cell) ? cell : { state: 'answered' })),
   }));
 }

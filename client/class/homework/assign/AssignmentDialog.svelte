@@ -85,9 +85,6 @@
         <AddressChoice lan={view.lan} class="valley-box" />
       </div>
     </div>
-    {#if model.may('co-instructor') && view.roster.length > 0 && !view.linksOnly}
-      <p class="small muted">{m.assign_by_name()}</p>
-    {/if}
     {#if model.may('co-instructor')}
       <form class="line-2" novalidate onsubmit={(event) => void saveDeadline(event)}>
         <DeadlineField

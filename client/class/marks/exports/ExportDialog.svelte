@@ -2,7 +2,6 @@
   import { onMount, untrack } from 'svelte';
   import {
     countedColumns,
-    isFlagged,
     averageOf,
     isCounted,
     type Gradebook,
@@ -13,6 +12,7 @@
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { FILE_TYPES, saveFile, datedName } from '#client/platform/browser/save-file.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
+  import { hidden } from '../../base/hidden.svelte.ts';
   import { m } from '#messages';
   import Choice from '#client/ui/parts/Choice.svelte';
   import Dialog from '#client/ui/parts/Dialog.svelte';
@@ -25,10 +25,11 @@
   import { canvasTitle, gradeFile, type GradeFileOptions, type Omission } from './grade-files.ts';
   import { columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
   import SectionFilter from '../../people/sections/SectionFilter.svelte';
-  import RecordNotices from '../../people/records/RecordNotices.svelte';
   import { sectionFileSuffix } from '../../people/sections/sections.ts';
   import { isMeetingRunning } from '../../meetings/running-meeting.ts';
   import RunningNotice from '../RunningNotice.svelte';
+  import type { Stop } from '../whose-work/list-columns.ts';
+  import UnclearDialog from '../whose-work/UnclearDialog.svelte';
   import Fault from '#client/ui/parts/Fault.svelte';
   import TickBox from '#client/ui/parts/TickBox.svelte';
 
@@ -74,6 +75,7 @@
   let isBusy = $state(false);
   let isSaved = $state(false);
   let hasEnded = $state(false);
+  let stop = $state.raw<Stop | null>(null);
   let error = $state.raw<(() => string) | null>(null);
 
   onMount(() => void refresh());
@@ -108,15 +110,6 @@
       ? book.rows.some((row) => (averageOf(book, row, gradeBy) ?? 0) > 100)
       : chosen.some((one) => book.rows.some(({ marks }) => (marks[book.columns.indexOf(one)]?.[gradeBy] ?? 0) > 100)),
   );
-  const unsettled = $derived(
-    book.rows
-      .filter((row) => row.conflicts !== undefined && (section === null || row.section === section))
-      .flatMap((row) =>
-        (isAverage ? book.columns.filter(isCounted) : chosen)
-          .filter((column) => isFlagged(book, row, book.columns.indexOf(column)))
-          .map((column) => m.assign_about({ what: row.name ?? m.room_nameless(), title: columnWords(column) })),
-      ),
-  );
   const hasRoster = $derived(book.rows.some(({ key }) => key !== undefined));
   const canSave = $derived((chosen.length > 0 || isAverage) && preview.students > 0 && !isBusy);
 
@@ -150,6 +143,7 @@
     isBusy = true;
     isSaved = false;
     error = null;
+    stop = null;
     const column = isSheet && !isDetailed ? undefined : single;
     const asked = options;
     const mark = gradeBy;
@@ -158,10 +152,16 @@
       isSheet && column && column.kind !== 'upload'
         ? await fetchDetailColumns(protocols, model.request, view, column)
         : undefined;
+    // A spreadsheet without details has the average too, to which every counted column contributes.
+    const hasAverage = isAverage || (isSheet && details === undefined);
+    const includes = (one: GradebookColumn): boolean =>
+      asked.columns.includes(one.id) || (hasAverage && isCounted(one));
     const current = await refresh();
     isBusy = false;
     if (details?.ok === false) error = () => refusalWords(details);
     else if (current === null) error = m.book_export_failed;
+    else if (current.columns.some((one) => one.unclear && includes(one)))
+      stop = { kind: 'export', includes, resume: () => void download() };
     else {
       saveFile(name, gradeFile({ ...current, gradeBy: mark }, { ...asked, details }).text, FILE_TYPES.csv);
       isSaved = true;
@@ -171,7 +171,6 @@
 
 <Dialog title={m.grades_save()} {onclose}>
   {#if isMeetingRunning(view)}<RunningNotice {model} {view} onended={() => void showEnded()} />{/if}
-  <RecordNotices {model} {view} onlyOffers />
   <p class="no-gap bold" role="status">{hasEnded ? m.book_ended() : ''}</p>
   <Choice
     legend={m.book_format()}
@@ -270,11 +269,9 @@
           its === why ? [withIdentifier(row.name ?? m.room_nameless(), row)] : [],
         ),
       )}
-      {#if names.length > 0}<p class="small fault-text breaks">{words({ names: names.join(m.list_comma()) })}</p>{/if}
+      {const who = $derived(hidden.names ? m.lms_students({ count: names.length }) : names.join(m.list_comma()))}
+      {#if names.length > 0}<p class="small fault-text breaks">{words({ names: who })}</p>{/if}
     {/each}
-    {#if unsettled.length > 0}
-      <p class="small fault-text breaks">{m.book_unsettled({ cells: unsettled.join(m.list_comma()) })}</p>
-    {/if}
     {#if !isSheet}<p class="small">{format === 'moodle' ? m.book_moodle_blanks() : m.book_canvas_blanks()}</p>{/if}
     <Fault of={error} />
     <p class="line-2">
@@ -293,3 +290,4 @@
     {/if}
   {/if}
 </Dialog>
+{#if stop !== null}<UnclearDialog {model} {view} {stop} onclose={() => (stop = null)} />{/if}

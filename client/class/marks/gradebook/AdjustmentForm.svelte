@@ -20,7 +20,6 @@
   } from '#shared/class/people/records/adjustments.ts';
   import { decimalIn, plainText } from '#shared/engine/room/typed-text.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
-  import { offerApproval } from '../../base/just-marked.svelte.ts';
   import { m } from '#messages';
   import { withRetry } from '#client/platform/net/retry-when-busy.ts';
   import SureButton from '#client/ui/parts/SureButton.svelte';
@@ -38,7 +37,7 @@
 
   /** Edits one cell's overrides, excuse, extension and note. Each field shows the server's value until it is edited. */
   interface Props {
-    model: Pick<ClassModel, 'request' | 'view'>;
+    model: Pick<ClassModel, 'request'>;
     book: Gradebook;
     row: GradebookRow;
     column: GradebookColumn;
@@ -149,11 +148,6 @@
     return /[/%]/.test(text) || rounded === decimalIn(text) ? rounded : null;
   }
 
-  /** Every device gets an extension, but nothing else that the instructor enters. */
-  function needsProof({ changes }: CellEdit): boolean {
-    return Object.entries(changes).some(([field, value]) => field !== 'until' && value !== null);
-  }
-
   async function save(own: CellEdit, others: readonly CellEdit[] = []): Promise<void> {
     if (isGone) return;
     error = null;
@@ -161,7 +155,6 @@
     const command = { type: 'edit', record: row.record, cells: [own, ...others] } as const;
     const reply = await withRetry(() => model.request('records', { command }));
     if (reply.ok || reply.code === 'changed-meanwhile') await refresh();
-    if (reply.ok && needsProof(own)) offerApproval(model.view?.code, [row.record]);
     // Closing the element, unlike removing it, returns the focus to the cell.
     if (reply.ok) return form?.closest('dialog')?.close();
     await tick();
@@ -252,11 +245,15 @@
   {/if}
   <TextField
     id="{uid}-note"
-    label={m.book_note()}
+    label={row.verified ? m.book_note() : m.book_note_unverified()}
+    note={row.verified ? null : `${uid}-unverified`}
     maxlength={LONGEST_NOTE}
     bind:value={() => textOf('note'), (text: string) => edit('note', text)}
     error={invalid === 'note' ? m.book_note_too_long({ most: LONGEST_NOTE }) : null}
   />
+  {#if !row.verified}
+    <p class="small muted" id="{uid}-unverified">{hasOneMark ? m.book_unverified_upload() : m.book_unverified()}</p>
+  {/if}
   <Fault of={isGone ? m.book_gone : error} />
   {#if theirs !== null}
     {const { fields, adjustment } = $derived(theirs)}

@@ -6,7 +6,6 @@
   import type { RecordId } from '#shared/class/base/people.ts';
   import { tidyText } from '#shared/engine/room/names.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
-  import { offerApproval } from '../../base/just-marked.svelte.ts';
   import { m } from '#messages';
   import { withRetry } from '#client/platform/net/retry-when-busy.ts';
   import Choice from '#client/ui/parts/Choice.svelte';
@@ -57,6 +56,7 @@
   const outOf = $derived(typed ?? sheet.stated ?? lastOutOf);
   const plan = $derived(previewUpload(book, target, matches, outOf, answers));
   const given = $derived(plan.changes.filter(({ isGiven }) => isGiven).length);
+  const unverified = $derived(plan.changes.filter(({ isGiven, student }) => isGiven && !student.verified).length);
   const skipped = $derived(matches.filter((one) => one.problem !== null && !isAmongMissing(one, plan.gaps)).length);
   const hasTitle = $derived(target !== undefined || tidyText(title, LONGEST_COLUMN_TITLE) !== null);
   const canSave = $derived(given > 0 && hasTitle && !isMistyped && !lacksScale && plan.sheet !== null && !isBusy);
@@ -92,11 +92,9 @@
       ...(column === '' ? ({ type: 'add', title } as const) : ({ type: 'update', column } as const)),
       ...plan.sheet,
     };
-    const marked = plan.changes.filter(({ isGiven }) => isGiven).map(({ student }) => student.record);
     const reply = await withRetry(() => model.request('uploads', { command }));
     await refresh();
     isBusy = false;
-    if (reply.ok) offerApproval(model.view?.code, marked);
     if (reply.ok) onsaved(reply.column);
     else error = reply.code === 'changed-meanwhile' ? m.upload_stale : () => refusalWords(reply);
   }
@@ -220,6 +218,8 @@
     <button class="button primary" aria-disabled={!canSave} onclick={() => void save()}>
       {m.upload_save({ count: given })}
     </button>
-    <span class="small muted">{plan.sheet === null || lacksScale ? m.upload_answer_first() : m.upload_visible()}</span>
+    <span class="small muted">
+      {plan.sheet === null || lacksScale ? m.upload_answer_first() : m.upload_visible({ count: unverified })}
+    </span>
   </p>
 </Dialog>

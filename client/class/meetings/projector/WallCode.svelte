@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
+  import { HAS_SIGN_IN } from '#client/platform/browser/base.ts';
   import { formatCode } from '#client/platform/net/credentials.ts';
   import { asTyped, inviteAddress, joinLink } from '#client/platform/net/invite-address.svelte.ts';
   import QrCode from '#client/ui/parts/QrCode.svelte';
@@ -16,6 +17,16 @@
   let width = $state(0);
   let height = $state(0);
   const cell = $derived(nameGridFor(names, width, height));
+
+  /** What the code leads to, unless any name will do. */
+  const nextStep = $derived.by(() => {
+    const { joining, course } = view;
+    if (joining !== 'nobody') return joining === 'roster' ? m.wall_then_roster() : null;
+    if (course === undefined) return HAS_SIGN_IN ? m.wall_then_campus() : m.wall_then_link();
+    return course.address !== undefined && course.lms !== undefined
+      ? m.wall_then_lms({ lms: course.lms })
+      : m.wall_then_course();
+  });
 </script>
 
 <div class="wall">
@@ -25,6 +36,7 @@
     <div class="qr">
       <QrCode text={joinLink(home, view.code)} label={m.invite_qr({ address: joinLink(home, view.code) })} />
     </div>
+    {#if nextStep !== null}<p class="label">{nextStep}</p>{/if}
   </section>
   <section class="who" aria-labelledby="wall-who">
     <h2 id="wall-who">

@@ -4,7 +4,6 @@
   import { m } from '#messages';
   import { isOnServerMachine } from '#client/platform/net/invite-address.svelte.ts';
   import Icon from '#client/ui/parts/Icon.svelte';
-  import { oncePerStudent } from '#client/ui/words/identities.ts';
   import { listed } from '#client/ui/words/text.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
@@ -77,7 +76,7 @@
   const isDeserted = $derived(view.students.length > 0 && view.students.every(({ is }) => is !== 'here'));
   /** Seated students are left out while there are room cards, because each card reports its own absent players. */
   const offline = $derived(
-    oncePerStudent(view.students).filter(({ is, place }) => is !== 'here' && (cards.length === 0 || place === null)),
+    view.students.filter(({ is, place }) => is !== 'here' && (cards.length === 0 || place === null)),
   );
   const offlineWords = $derived.by(() => {
     if (hidden.names) return m.people_offline_count({ count: offline.length });

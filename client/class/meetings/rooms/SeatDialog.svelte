@@ -13,6 +13,7 @@
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
+  import LinkOffer from '../../people/records/LinkOffer.svelte';
   import { shownName } from '../../people/student-names.ts';
   import { movesFor, placeWords, swapsFor } from './seat-options.ts';
   import type { SeatingEntry } from './seating-list.ts';
@@ -116,6 +117,7 @@
       </SureButton>
     </div>
   {/if}
+  <LinkOffer {model} {view} record={row.record} />
   <p>
     <a
       class="muted tap-line"

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { RecordId } from '#shared/class/base/people.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { m } from '#messages';
   import { takeIdleFocus } from '#client/platform/browser/keep-focus.ts';
@@ -11,12 +12,12 @@
   import { classProtocols, dashboardProtocols } from '../../base/class-protocols.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
   import NamesSwitch from '../../base/parts/NamesSwitch.svelte';
+  import LinkDialog from '../../people/records/LinkDialog.svelte';
   import { watchRecords } from '../../people/records.svelte.ts';
   import { studentStatuses, withoutOutcomes } from './people.ts';
   import { watchRooms } from './room-card-model.svelte.ts';
   import SeatDialog from './SeatDialog.svelte';
   import {
-    countStudents,
     FILTERS,
     groupsOf,
     matchesSearch,
@@ -45,6 +46,8 @@
   let filter = $state<SeatingFilter>('all');
   let typed = $state('');
   let opened = $state.raw<SeatingEntry | null>(null);
+  /** The student whose personal link is shown. */
+  let linked = $state<RecordId | null>(null);
 
   const protocol = $derived(protocolIn(protocols, view.settings.room));
   const since = $derived(Math.max(0, clock.now - Math.ceil(model.seenAt / 1000)));
@@ -84,7 +87,7 @@
         onchange={({ currentTarget }) => (filter = currentTarget.value as SeatingFilter)}
       >
         {#each Object.entries(FILTERS) as [value, passes] (value)}
-          <option {value}>{FILTER_WORDS[value as SeatingFilter]()} ({countStudents(rows.filter(passes))})</option>
+          <option {value}>{FILTER_WORDS[value as SeatingFilter]()} ({rows.filter(passes).length})</option>
         {/each}
       </select>
     </div>
@@ -94,7 +97,7 @@
     {#if records.refusal !== null}
       {refusalWords(records.refusal)}
     {:else if found.length > 0}
-      {isWhole ? '' : m.people_count({ count: countStudents(found) })}
+      {isWhole ? '' : m.people_count({ count: found.length })}
     {:else if records.all !== null}
       {isWhole ? m.people_none() : m.seating_none()}
     {/if}
@@ -120,7 +123,19 @@
         </header>
         <ul class="tiles" style:gap="0">
           {#each members as row (row.id)}
-            <li><SeatingRow {protocol} {row} {since} onopen={() => (opened = row)} /></li>
+            <li class="row-2">
+              <SeatingRow {protocol} {row} {since} onopen={() => (opened = row)} />
+              {#if row.stored?.needsLink && model.may('co-instructor')}
+                <button
+                  class="button"
+                  aria-haspopup="dialog"
+                  aria-describedby="student-{row.id}"
+                  onclick={() => (linked = row.record)}
+                >
+                  {m.seating_show_link()}
+                </button>
+              {/if}
+            </li>
           {/each}
         </ul>
         {#if isWhole && room !== undefined && room.free.length > 0}
@@ -132,6 +147,7 @@
   </div>
 </div>
 {#if opened !== null}<SeatDialog {model} {view} row={opened} onclose={() => (opened = null)} />{/if}
+{#if linked !== null}<LinkDialog {model} {view} record={linked} onclose={() => (linked = null)} />{/if}
 
 <style>
   .find {
@@ -146,6 +162,10 @@
   }
   section {
     padding: 0 var(--s-1) var(--s-1);
+  }
+  li > .button {
+    flex: none;
+    padding-inline: var(--s-2);
   }
   section header {
     min-height: var(--touch);

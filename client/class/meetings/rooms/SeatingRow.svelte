@@ -30,9 +30,7 @@
       present && studentActivityWords(protocol, present),
       trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
       stored?.unlisted !== undefined && m.dashboard_unlisted(),
-      present &&
-        stored?.devices?.some(({ trust, pseudonyms }) => trust === 'unknown' && pseudonyms.includes(present.student)) &&
-        m.devices_unknown(),
+      stored?.needsLink && m.seating_needs_link(),
     ].filter(Boolean),
   );
 </script>

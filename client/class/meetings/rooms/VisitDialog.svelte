@@ -18,6 +18,7 @@
     statusWords,
     weakSpotWords,
   } from './people-words.ts';
+  import LinkOffer from '../../people/records/LinkOffer.svelte';
   import { shownName } from '../../people/student-names.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import SeatMirror from './SeatMirror.svelte';
@@ -95,6 +96,7 @@
           {/if}
         </p>
       {/if}
+      {#if !one.isHere}<LinkOffer {model} {view} record={one.record} />{/if}
       <NextStudents current={one.student} {queue} {cards} {onpick} />
     </div>
     {#if hasScreen}

@@ -4,7 +4,6 @@ import { seatsIn } from '#shared/class/meetings/rooms/seating.ts';
 import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
 import type { SeatView } from '#shared/wire/room-view.ts';
 import { m } from '#messages';
-import { oncePerStudent } from '#client/ui/words/identities.ts';
 import type { Cast } from '#client/ui/words/protocol-words.ts';
 import { shownName } from '../../people/student-names.ts';
 
@@ -14,7 +13,7 @@ interface OptionGroup {
 }
 
 export function waitingStudents({ students }: DashboardView): readonly StudentOfClass[] {
-  return oncePerStudent(students).filter(({ place }) => place === null);
+  return students.filter(({ place }) => place === null);
 }
 
 /** Rooms are numbered in the order they were opened. */

@@ -8,7 +8,7 @@ import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
 import { grouped } from '#shared/class/base/collections.ts';
 import { plainKey } from '#shared/engine/room/names.ts';
 import { m } from '#messages';
-import { oncePerStudent, withIdentifier } from '#client/ui/words/identities.ts';
+import { withIdentifier } from '#client/ui/words/identities.ts';
 import { needsHelp, type PersonInRoom } from './people.ts';
 import { roomWords } from './seat-options.ts';
 import { nameWords } from '../../people/student-names.ts';
@@ -24,8 +24,6 @@ export interface SeatingEntry {
   readonly name: string;
   /** Missing for someone who hasn't come to this meeting. */
   readonly present?: Omit<StudentOfClass, keyof PersonInRoom> & PersonInRoom;
-  /** The student has another row, for the device that they are using. */
-  readonly isSpare?: boolean;
   /** Missing until the records have arrived. */
   readonly stored?: RecordView | undefined;
 }
@@ -39,14 +37,11 @@ interface Group {
 export const FILTERS = {
   all: () => true,
   help: ({ present }) => present !== undefined && needsHelp(present),
-  away: ({ present, isSpare }) => !isSpare && present?.is !== 'here',
+  away: ({ present }) => present?.is !== 'here',
 } satisfies Record<string, (row: SeatingEntry) => boolean>;
 export type SeatingFilter = keyof typeof FILTERS;
 
-/**
- * A row for each student who has come or is expected, and one more for any other device of theirs that has a seat. `people` are in
- * the order of `students`.
- */
+/** A row for each student who has come or is expected. `people` are in the order of `students`. */
 export function seatingEntries(
   { students, sittings }: DashboardView,
   people: readonly PersonInRoom[],
@@ -70,22 +65,14 @@ export function seatingEntries(
   };
   const sitting = sittings?.at(-1) ?? { section: null };
   const missing = records.filter(({ record, section = null }) => !come.has(record) && !isGuest(sitting, section));
-  const inUse = new Set(oncePerStudent(students));
   return [
-    ...students.flatMap((one, i) =>
-      inUse.has(one) || one.place !== null
-        ? {
-            ...rowOf(one.student, one),
-            ...(people[i] && { present: { ...one, ...people[i] } }),
-            ...(!inUse.has(one) && { isSpare: true }),
-          }
-        : [],
-    ),
+    ...students.map((one, i) => ({
+      ...rowOf(one.student, one),
+      ...(people[i] && { present: { ...one, ...people[i] } }),
+    })),
     ...missing.map((one) => rowOf(one.record, one)),
   ].sort(byName);
 }
-
-export const countStudents = (rows: readonly SeatingEntry[]): number => new Set(rows.map(({ record }) => record)).size;
 
 export function matchesSearch({ name, stored }: SeatingEntry, search: string): boolean {
   return stored === undefined ? plainKey(name).includes(plainKey(search)) : fitsSearch(stored, search);

@@ -9,8 +9,10 @@
   export const info: StepInfo<'arrive'> = {
     about: m.plan_about_arrive,
     blank: () => ({ kind: 'arrive', minutes: 3 }),
-    notes({ opening }, { meeting }) {
-      const greeting = meeting === 1 ? m.notes_arrive_say : m.notes_arrive_again;
+    notes({ opening }, { meeting, joining }) {
+      const first =
+        joining === 'nobody' ? m.notes_arrive_sign_in : joining === 'no-pin' ? m.notes_arrive_say : m.notes_arrive_pin;
+      const greeting = meeting === 1 ? first : m.notes_arrive_again;
       return { goal: m.notes_arrive_goal, say: () => greeting({ opening: opening() }), tip: m.notes_arrive_tip };
     },
     start: m.plan_arrive,

@@ -6,7 +6,6 @@
   import { atMove } from './warm-up/attempt-frame.ts';
   import PuzzleDashboard from './warm-up/PuzzleDashboard.svelte';
   import WallAttempt from './warm-up/WallAttempt.svelte';
-  import { oncePerStudent } from '#client/ui/words/identities.ts';
   import { sentences } from '#client/ui/words/text.ts';
   import Meter from '../../evidence/grids/Meter.svelte';
 
@@ -67,7 +66,7 @@
   {#if kit !== undefined}
     {@const id = view.warmUp.puzzle}
     {@const { solved, shown } = view.warmUp}
-    {@const all = Math.max(solved, oncePerStudent(view.students).length)}
+    {@const all = Math.max(solved, view.students.length)}
     {#if shown === null}
       <div class="alone">
         <div class="count">

@@ -26,6 +26,7 @@
 
   const accounts = $derived(waiting.answer?.accounts.toSorted(byName));
   const students = $derived((records.all ?? []).toSorted(byName));
+  const takesAnybody = $derived(view.roster.length === 0 || view.joining === 'anybody' || view.joining === 'no-pin');
 
   /** The student's accounts of the same kind as this one, which matching it would untie. */
   function rivalsOf({ fromLms }: WaitingAccountView, id: string): readonly string[] | undefined {
@@ -91,7 +92,7 @@
             {/snippet}
           </PickForm>
           <div class="wrap-2">
-            {#if fromLms || !view.rosterOnly}
+            {#if fromLms || takesAnybody}
               <button class="button" onclick={() => void run({ type: 'add', person })}>{m.waiting_add()}</button>
             {/if}
             <button class="button" onclick={() => void run({ type: 'decline', person })}>{m.waiting_decline()}</button>

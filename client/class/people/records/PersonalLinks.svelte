@@ -10,13 +10,12 @@
   import { csvText } from '../../base/csv-text.ts';
   import LinkCards, { type LinkCard } from './LinkCards.svelte';
   import { byName } from '../../base/by-name.ts';
+  import JoiningLink from '../joining/JoiningLink.svelte';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { sectionFileSuffix, inSection } from '../sections/sections.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
 
   let { model, view }: DashboardProps = $props();
-
-  const uid = $props.id();
 
   const home = $derived(inviteAddress(view.lan));
   let section = $state<string | null>(null);
@@ -65,10 +64,6 @@
     await tick();
     print();
   }
-
-  async function requireLinks({ currentTarget: box }: { currentTarget: HTMLInputElement }): Promise<void> {
-    if ((await model.teach({ type: 'require-links', on: box.checked })) !== null) box.checked = view.linksOnly;
-  }
 </script>
 
 <!-- Phones fire `afterprint` before they have read the page, so the cards stay until the user is back. -->
@@ -89,19 +84,6 @@
     </div>
     <Fault of={refusal} />
   {/if}
-  {#if view.roster.length > 0 || view.linksOnly}
-    <div>
-      <label class="option">
-        <input
-          class="tick-box"
-          type="checkbox"
-          aria-describedby={uid}
-          checked={view.linksOnly}
-          onchange={(event) => void requireLinks(event)}
-        />{m.links_require()}
-      </label>
-      <p class="muted small" id={uid}>{m.links_require_words()}</p>
-    </div>
-  {/if}
+  <JoiningLink {view} />
 </div>
 {#if printed !== null}<LinkCards code={view.code} cards={printed} />{/if}

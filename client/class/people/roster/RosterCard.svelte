@@ -12,6 +12,7 @@
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { LiveQuery } from '../../base/fetched.svelte.ts';
+  import JoiningLink from '../joining/JoiningLink.svelte';
   import AccountMatches from './AccountMatches.svelte';
   import IdentityQuestions from './IdentityQuestions.svelte';
   import type { ColumnRole } from './roster-columns.ts';
@@ -45,9 +46,8 @@
   let choices = $state.raw(NO_PLAN_CHOICES);
   let isSending = $state(false);
   let input = $state<SheetInput>();
-  /** A separate derived value, or the `only` checkbox would be reset whenever the view is replaced. */
-  const isOnly = $derived(view.rosterOnly);
-  let only = $derived(isOnly);
+  /** Every upload has to say this, and any other value would change who may join. */
+  const only = $derived(view.joining === 'roster');
   /** A class's first roster counts from the start. Students who are added later aren't marked for what is over. */
   const isLate = $derived(
     view.roster.length === 0 && view.meetings.some(({ number, began }) => began !== null && number !== view.meeting),
@@ -99,12 +99,6 @@
     sent = false;
   }
 
-  /** Saves the roster-only setting. With an empty roster it would lock everybody out, so it is then saved with the upload. */
-  async function saveOnly(): Promise<void> {
-    if (view.roster.length === 0) return;
-    if ((await model.ask('roster', { students: [], only, mode: 'add' })) !== null) only = isOnly;
-  }
-
   function read(next: string, isNew: boolean): void {
     text = next;
     sent = false;
@@ -151,11 +145,10 @@
     <h3 class="heading-4">
       {m.dashboard_roster()} <span class="small quiet">{m.people_count({ count: view.roster.length })}</span>
     </h3>
-    <p class="quiet small">{view.rosterOnly ? m.dashboard_roster_only_on() : m.dashboard_roster_only_off()}</p>
     <div>
       <SureButton
         sure={m.dashboard_roster_clear_sure()}
-        onsure={() => void model.ask('roster', { students: [], only: false, mode: 'replace' })}
+        onsure={() => void model.ask('roster', { students: [], only, mode: 'replace' })}
       >
         {m.dashboard_roster_clear()}
       </SureButton>
@@ -269,12 +262,12 @@
           {/if}
         {/if}
       </div>
-      <TickBox label={m.dashboard_roster_only()} bind:checked={only} onchange={() => void saveOnly()} />
       <div>
         <button class={['button', { primary: shown !== null }]} aria-disabled={shown === null || isSending}>
           {m.dashboard_roster_hand_in()}
         </button>
       </div>
+      <JoiningLink {view} />
     </div>
   </form>
 </div>

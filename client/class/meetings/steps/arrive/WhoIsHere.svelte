@@ -1,10 +1,9 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { grouped } from '#shared/class/base/collections.ts';
-  import type { DashboardView } from '#shared/wire/class-view.ts';
   import { withBase } from '#client/platform/browser/base.ts';
   import { m } from '#messages';
-  import { allStudents, attendanceOf, rollOf } from '#client/ui/words/identities.ts';
+  import { allStudents, attendanceOf, onlineStudents, rosterLabels } from '#client/ui/words/identities.ts';
   import { byName } from '#client/class/base/by-name.ts';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
   import { hidden } from '#client/class/base/hidden.svelte.ts';
@@ -24,19 +23,16 @@
 
   /** Students who have joined, and roster entries still missing. Names keep their position, so gaps stand out. */
   const people = $derived.by(() => {
-    const isHere = (some: DashboardView['absent']): boolean => some.some((one) => 'is' in one && one.is === 'here');
-    const listed = rollOf(view)
-      .filter(({ students }, line) => isExpected(line) || isHere(students))
-      .map(({ label, students }) => ({
-        name: label,
-        here: isHere(students),
-        stranger: false,
-      }));
+    const online = new Set(onlineStudents(view.students).flatMap(({ key, record }) => [key, record]));
+    const listed = [...rosterLabels(view.roster)]
+      .map(([key, name]) => ({ name, here: online.has(key), stranger: false }))
+      .filter((one, line) => one.here || isExpected(line));
     // Without a roster, the students of earlier meetings are the ones expected.
     const rest = view.roster.length > 0 ? view.students.filter((one) => !one.listed) : allStudents(view);
-    const others = [...grouped(rest, ({ record }) => [record]).values()].map((students) => ({
-      name: students[0]?.name ?? m.room_nameless(),
-      here: isHere(students),
+    // A student who was merged is among the absent under their other name.
+    const others = [...grouped(rest, ({ record }) => [record])].map(([record, [first]]) => ({
+      name: first?.name ?? m.room_nameless(),
+      here: online.has(record),
       stranger: view.roster.length > 0,
     }));
     return [...listed, ...others].sort(byName);
@@ -54,7 +50,7 @@
     </p>
   </div>
   {#if people.length === 0}
-    <p class="muted">{m.now_nobody()}</p>
+    <p class="muted">{view.joining === 'nobody' ? m.now_nobody_new() : m.now_nobody()}</p>
     <p><a class="button" href={withBase(`/desk/${view.code}/wall`)} target="_blank">{m.now_show_code()}</a></p>
   {:else if hidden.names}
     <p><NamesSwitch /></p>

@@ -6,7 +6,6 @@
   import { PuzzleSearch } from '#client/learning/puzzles/search.svelte.ts';
   import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import { puzzleTitle } from '#client/ui/words/by-id.ts';
-  import { oncePerStudent } from '#client/ui/words/identities.ts';
   import { byName } from '#client/class/base/by-name.ts';
   import NamesSwitch from '#client/class/base/parts/NamesSwitch.svelte';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
@@ -34,11 +33,7 @@
   let picked = $state<string | null>(null);
 
   const attempts = watchAttempts(() => ({ model, students: view.students }));
-  const solvers = $derived(view.students.filter(({ student }) => attempts.get(student)?.status === 'solved'));
-  /** A student who has solved the puzzle is listed with the device that did. */
-  const students = $derived(
-    oncePerStudent(view.students).map((one) => solvers.find(({ record }) => record === one.record) ?? one),
-  );
+  const { students } = $derived(view);
   const rows = $derived(
     students
       .flatMap((one) => {
@@ -49,10 +44,8 @@
   );
   const clock = new PolledValue(() => performance.now());
   const isLate = $derived((view.agenda.elapsed ?? 0) + clock.now - model.seenAt >= BEGIN_MS);
-  /** A hand may be up on another of a student's devices. */
-  const listed = $derived([...new Set([...students, ...view.students.filter(({ hand }) => hand !== undefined)])]);
   const people = $derived(
-    studentStatuses({ students: listed }, []).map((one): PersonInRoom => {
+    studentStatuses({ students }, []).map((one): PersonInRoom => {
       const { status, why = status === 'not-begun' && isLate ? status : undefined } = attempts.get(one.student) ?? {};
       return {
         ...one,

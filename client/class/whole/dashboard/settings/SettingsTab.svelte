@@ -9,6 +9,7 @@
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
   import { rehearsalOf } from '#client/class/meetings/rehearsal/rehearsal.ts';
   import { positionWords, teacherName } from '#client/class/people/team/team-words.ts';
+  import JoiningChoice from '#client/class/people/joining/JoiningChoice.svelte';
   import TeamCard from '#client/class/people/team/TeamCard.svelte';
   import NameField from '#client/class/base/parts/NameField.svelte';
   import CourseCard from '#client/class/lms/CourseCard.svelte';
@@ -50,6 +51,7 @@
   />
   <p class="small muted">{m.settings_name_words()}</p>
 {/snippet}
+{#snippet joining()}<JoiningChoice {model} {view} />{/snippet}
 {#snippet grading()}
   <Choice
     legend={m.marks_grade_by()}
@@ -62,7 +64,9 @@
 {#snippet nextTerm()}<NextTerm {model} {view} />{/snippet}
 {#snippet link()}<OwnLink {credential} {view} {model} {oncredential} />{/snippet}
 {#snippet account()}<OwnAccount {model} {credential} />{/snippet}
-{#snippet course()}<CourseCard {model} title={view.course?.title ?? ''} />{/snippet}
+{#snippet course()}
+  {#if view.course}<CourseCard {model} course={view.course} />{/if}
+{/snippet}
 {#snippet team()}<TeamCard {model} {view} />{/snippet}
 {#snippet retention()}<Retention {model} {view} />{/snippet}
 {#snippet deletion()}<DeleteClass {model} code={view.code} />{/snippet}
@@ -71,6 +75,7 @@
   {#if view.you}{@render part(m.settings_role(), role)}{/if}
   {#if model.may('co-instructor')}
     {@render part(m.settings_name(), name)}
+    {@render part(m.settings_joining(), joining)}
     {@render part(m.dashboard_tab_marks(), grading)}
   {/if}
   {#if HAS_SIGN_IN && rehearsalOf(view) === undefined}{@render part(m.sign_in_title(), account)}{/if}

@@ -16,6 +16,7 @@
   let { book, row, meetings, draft }: Props = $props();
 
   const link = $derived(row.email && mailLinkTo([row.email], draft));
+  const proof = $derived(row.verified ? m.student_verified() : row.aliases.length > 0 && m.student_unverified());
   const identifiers = $derived([row.section, ...identifiersOf({ ...row, email: null })].filter(Boolean));
   const figures = $derived.by(() => {
     const { sum, weights } = weightedTotalOf(book, row, book.gradeBy);
@@ -31,6 +32,7 @@
 
 <div class="small muted breaks">
   <p><bdi>{identifiers.join(' · ')}</bdi></p>
+  {#if proof}<p>{proof}</p>{/if}
   {#if !hidden.outcomes}<p>{figures.join(' · ')}</p>{/if}
   {#if link}
     <!-- eslint-disable-next-line no-restricted-syntax -- The link opens a mail program. -->

@@ -1,29 +1,20 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { clashesBetween, type MergeClash } from '#shared/class/people/records/adjustments.ts';
-  import type { RecordCommand } from '#shared/class/people/records/records.ts';
+  import type { MergeCommand, RecordCommand } from '#shared/class/people/records/records.ts';
   import type { RecordId } from '#shared/class/base/people.ts';
   import type { ClassModel } from '#client/class/base/class-model.svelte.ts';
   import { m } from '#messages';
   import type { Failure } from '#client/platform/net/retry-when-busy.ts';
   import Fold from '#client/ui/parts/Fold.svelte';
   import SureButton from '#client/ui/parts/SureButton.svelte';
-  import { deadlineWords } from '#client/ui/words/dates.ts';
   import { homeworkTitle } from '#client/ui/words/homework.ts';
-  import { markKindWords } from '#client/ui/words/marks.ts';
-  import { listed } from '#client/ui/words/text.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
-  import StudentDevices from '#client/class/people/records/StudentDevices.svelte';
-  import PickForm from '#client/ui/parts/PickForm.svelte';
   import type { watchRecords } from '#client/class/people/records.svelte.ts';
   import RestartHomework from '#client/class/homework/RestartHomework.svelte';
-  import { mergesFor, type MergeCommand } from '#client/class/people/search.ts';
-  import MergeButton from '#client/class/people/records/MergeButton.svelte';
-  import { mergeSuggester } from '#client/class/people/records/suggested-merges.ts';
+  import MergeDialog from '#client/class/marks/whose-work/MergeDialog.svelte';
   import { withRosterNames } from '#client/class/people/roster-names.ts';
-  import StudentLink from '#client/class/people/records/StudentLink.svelte';
 
-  /** A student's devices, and their record with its merges, link and deletion. */
+  /** A student's record, with its merges and its deletion. */
   interface Props {
     model: ClassModel;
     records: ReturnType<typeof watchRecords>;
@@ -41,6 +32,7 @@
   let outcome = $state<HTMLElement>();
   let showsRecord = $state(untrack(() => isReview));
   let restarting = $state<number | null>(null);
+  let isMerging = $state(false);
   let isBusy = false;
 
   /** After a merge, it shows the record that this one has become part of. */
@@ -52,43 +44,36 @@
   const name = $derived(student?.name ?? m.room_nameless());
   const failure = $derived(refusal ?? records.refusal);
 
-  async function attempt(action: () => Promise<Failure | null>, words: () => string): Promise<boolean> {
+  /** Moves the focus to the outcome, because the pressed button has usually been removed. */
+  async function showOutcome(words: (() => string) | null): Promise<void> {
+    done = words;
+    await tick();
+    outcome?.focus();
+  }
+
+  async function run(command: RecordCommand, words: () => string): Promise<boolean> {
     if (isBusy) return false;
     isBusy = true;
     done = null;
-    refusal = null;
-    refusal = await action();
+    refusal = await records.run(command);
     isBusy = false;
-    if (refusal === null) done = words;
-    // Move the focus to the outcome, because the pressed button has usually been removed.
-    await tick();
-    outcome?.focus();
+    await showOutcome(refusal === null ? words : null);
     return refusal === null;
   }
 
-  const run = (command: RecordCommand, words: () => string) => attempt(() => records.run(command), words);
+  async function merge(command: MergeCommand): Promise<Failure | null> {
+    const failed = await records.run(command);
+    if (failed !== null) return failed;
+    isMerging = false;
+    refusal = null;
+    await showOutcome(m.student_merge_done);
+    return null;
+  }
 
   /** The student's panel goes with them, so the page reports a deletion. */
   async function remove(id: RecordId): Promise<void> {
     const report = ondeleted;
     if (await run({ type: 'delete', record: id }, m.student_delete_done)) report();
-  }
-
-  function clashesOf({ from, into }: MergeCommand): readonly MergeClash[] {
-    const find = (id: RecordId) => records.all?.find((one) => one.record === id);
-    return clashesBetween(find(into), find(from));
-  }
-
-  function clashWords({ column: id, field, counts, other }: MergeClash): string {
-    const [kind, number = '', part] = id.split('_');
-    const meeting = (part === undefined ? m.term_meeting : m.book_continued)({ meeting: Number(number) });
-    const upload = view?.marking.uploads?.find((one) => one.id === id);
-    const column = upload?.title ?? (kind === 'homework' ? m.term_homework({ number: Number(number) }) : meeting);
-    if (field === 'uploaded') return m.student_clash_uploaded({ column, counts, other });
-    if (field === 'until')
-      return m.student_clash_until({ column, counts: deadlineWords(Number(counts)), other: deadlineWords(other) });
-    const words = { column, kind: markKindWords(field), other };
-    return counts === 'excused' ? m.student_clash_excused(words) : m.student_clash_mark({ ...words, counts });
   }
 
   /** The second click of a double click would land on whichever button has taken the first one's place. */
@@ -104,43 +89,12 @@
     <p class="bold">{done()}</p>
   {/if}
 </div>
-{#if student !== undefined}
-  {#if student.unlisted !== undefined}
-    {const from = $derived(student.record)}
-    {const into = $derived(
-      view && model.may('co-instructor') ? mergeSuggester(records.all ?? [], view)(student) : null,
-    )}
-    <p class="muted" id="{uid}-unlisted">{m.student_unlisted()}</p>
-    {#if into !== null}
-      <div class="wrap-2">
-        <MergeButton
-          {into}
-          describedby="{uid}-unlisted"
-          onmerge={() => void run({ type: 'merge', from, into: into.record }, m.student_merge_done)}
-        />
-      </div>
-    {/if}
-  {/if}
-  {#if student.asksDeletion}<p class="callout">{m.student_asks_words()}</p>{/if}
-{/if}
-{#if student?.devices !== undefined && model.may('marker')}
-  <Fold heading={m.devices_heading()} beside={String(student.devices.length)}>
-    <StudentDevices
-      {model}
-      {student}
-      onapprove={(command: RecordCommand) => void run(command, m.approve_done)}
-      ondone={(words: string) =>
-        void attempt(
-          () => Promise.resolve(null),
-          () => words,
-        )
-      }
-    />
-  </Fold>
+{#if student?.unlisted !== undefined}<p class="muted">{m.student_unlisted()}</p>{/if}
+{#if student?.asksDeletion}
+  <p class="callout">{student.verified ? m.student_asks_words() : m.student_asks_unverified()}</p>
 {/if}
 {#if view !== null && student !== undefined && model.may('co-instructor')}
   {const { record, aliases, merged } = $derived(student)}
-  {const merges = $derived(mergesFor(student, records.all ?? []))}
   <Fold heading={m.student_record()} bind:open={showsRecord}>
     {#if view.assignments.length > 0 && aliases.some(({ who }) => who.startsWith('p'))}
       <section class="stack-2 one-column ruled">
@@ -177,41 +131,11 @@
           </button>
         </div>
       {/each}
-      <PickForm
-        label={m.student_merge_with()}
-        button={m.student_merge()}
-        groups={merges}
-        onpick={(command: MergeCommand) => void run(command, m.student_merge_done)}
-      >
-        {#snippet effect(merge: MergeCommand)}
-          {const clashes = $derived(clashesOf(merge))}
-          {#if clashes.length === 0}
-            <p class="muted small">{m.student_merge_keeps()}</p>
-          {:else}
-            <div class="callout stack-1">
-              <p class="bold">{m.student_clashes()}</p>
-              <ul class="stack-1">
-                {#each clashes as clash, i (i)}<li>{clashWords(clash)}</li>{/each}
-              </ul>
-              <p class="small">{m.student_clashes_rest()}</p>
-            </div>
-          {/if}
-        {/snippet}
-      </PickForm>
-      {#if merges.every(({ options }) => options.length === 0)}<p class="quiet">{m.student_merge_none()}</p>{/if}
-    </section>
-
-    <section class="stack-2 one-column ruled">
-      <h4 class="heading-3">{m.student_link()}</h4>
-      {#if student.accounts}<p class="breaks">{m.student_account({ labels: listed(student.accounts) })}</p>{/if}
-      {#key record}
-        <StudentLink
-          {model}
-          {view}
-          {record}
-          replace={() => run({ type: 'replace-link', record }, m.student_link_replaced)}
-        />
-      {/key}
+      <p>
+        <button class="button" aria-haspopup="dialog" onclick={() => (isMerging = true)}>
+          {m.unclear_merge_search()}
+        </button>
+      </p>
     </section>
 
     <section class="stack-2 one-column ruled">
@@ -233,4 +157,5 @@
       </div>
     </section>
   </Fold>
+  {#if isMerging}<MergeDialog {model} {view} {record} {merge} onclose={() => (isMerging = false)} />{/if}
 {/if}

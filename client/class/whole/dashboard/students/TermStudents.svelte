@@ -18,6 +18,7 @@
   import { isUnstarted } from '#client/class/meetings/meeting-list.ts';
   import { isMeetingRunning, withoutEarlyZeros } from '#client/class/meetings/running-meeting.ts';
   import { sittingsSoFar } from '#client/class/meetings/term.ts';
+  import LinkOffer from '#client/class/people/records/LinkOffer.svelte';
   import { watchRecords } from '#client/class/people/records.svelte.ts';
   import { fitsSearch } from '#client/class/people/search.ts';
   import SectionFilter from '#client/class/people/sections/SectionFilter.svelte';
@@ -29,7 +30,7 @@
   import { homeworkDraft, conceptDraft, studentDraft, plainDraft } from './mail-drafts.ts';
   import Addresses from './Addresses.svelte';
   import type { StudentColumn } from '#client/class/marks/students/student-columns.ts';
-  import { currentHomework, needsReview, reviewFilter, weeklyFilters } from './student-filters.ts';
+  import { currentHomework, RECORD_FILTERS, weeklyFilters } from './student-filters.ts';
   import StudentFacts from './StudentFacts.svelte';
   import StudentMarks from './StudentMarks.svelte';
   import StudentRecord from './StudentRecord.svelte';
@@ -82,7 +83,7 @@
       ...(book && meetings && !hidden.outcomes
         ? weeklyFilters({ protocols, book, standings, attendanceOf, meetings }, address.filter)
         : []),
-      reviewFilter(),
+      ...RECORD_FILTERS,
     ]
       .map((one) => ({ ...one, rows: cohort.filter(one.passes) }))
       .filter(({ id, rows }) => rows.length > 0 || id === address.filter),
@@ -218,7 +219,11 @@
   {:else if everyone.length === 0}
     <div class="empty card pad-4-5 stack-3">
       <h3 class="heading-5">{m.students_empty_heading()}</h3>
-      <p>{m.students_empty_words({ code: formatCode(view.code) })}</p>
+      <p>
+        {view.joining === 'nobody' || view.joining === 'roster'
+          ? m.students_empty_closed()
+          : m.students_empty_words({ code: formatCode(view.code) })}
+      </p>
       <p>{@render firstStep()}</p>
     </div>
   {:else}
@@ -259,6 +264,7 @@
               : studentDraft(view, protocols, standings[row.record] ?? {}, missedBy(row))
           }
         />
+        <LinkOffer {model} {view} record={row.record} isNeeded={row.needsLink} />
       {/snippet}
       {#snippet below(row: GradebookRow)}
         {const record = $derived(address.student ?? row.record)}
@@ -269,7 +275,7 @@
               {model}
               {records}
               {record}
-              isReview={needsReview(row)}
+              isReview={row.asksDeletion === true}
               ondeleted={() => (hasDeleted = true)}
             />
           {/if}

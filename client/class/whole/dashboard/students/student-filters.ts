@@ -32,14 +32,15 @@ export interface ClassFacts {
 /** More would crowd out the other filters. */
 const MAX_HOMEWORK = 2;
 
-export const needsReview = (row: Pick<GradebookRow, 'asksDeletion' | 'unlisted'>): boolean =>
-  row.asksDeletion === true || row.unlisted !== undefined;
-
-export const reviewFilter = (): StudentFilter => ({
-  id: 'review',
-  label: (count) => m.students_show_review({ count }),
-  passes: needsReview,
-});
+/** The students for whom the instructor has something to do, whatever their marks. */
+export const RECORD_FILTERS: readonly StudentFilter[] = [
+  { id: 'review', label: (count) => m.students_show_review({ count }), passes: (row) => row.asksDeletion === true },
+  {
+    id: 'needs-link',
+    label: (count) => m.students_show_needs_link({ count }),
+    passes: (row) => row.needsLink === true,
+  },
+];
 
 const homeworkIn = ({ columns }: Gradebook): readonly HomeworkColumn[] =>
   columns.filter((column) => column.kind === 'homework');

@@ -1,0 +1,16 @@
+import { meetingColumnId, type ColumnId } from '#shared/class/base/columns.ts';
+import type { GradebookColumn } from '#shared/class/marks/gradebook.ts';
+
+/** The id under which the server lists this column's work. A meeting's continuation is listed as the meeting. */
+export function workColumnId(column: GradebookColumn): ColumnId {
+  return column.kind === 'meeting' ? meetingColumnId(column.meeting) : column.id;
+}
+
+/** An export or a sending that has stopped at the list of students who may be somebody else. */
+export interface Stop {
+  readonly kind: 'export' | 'send';
+  /** Whether it would give out this column's marks. */
+  readonly includes: (column: GradebookColumn) => boolean;
+  /** Goes on with it. */
+  readonly resume: () => void;
+}
