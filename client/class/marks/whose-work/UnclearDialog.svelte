@@ -164,7 +164,7 @@
           <div role="group" aria-labelledby="{uid}-{takenBy}">
             <div class="group spread">
               <p class="small bold muted" id="{uid}-{takenBy}">{heading()}</p>
-              {#if takenBy !== null && members.length > 1}
+              {#if takenBy !== null && all !== null && members.length > 1}
                 {const ids = $derived(members.map(({ entry }) => entry.record))}
                 <button class="button" onclick={({ detail }) => detail < 2 && void runOnAll(takenBy, ids)}>
                   {all()}

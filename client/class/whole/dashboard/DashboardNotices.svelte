@@ -37,7 +37,7 @@
 
 <!-- The notice names nobody, because students may see the screen. -->
 {#snippet waiting(words: string, button: string, who: typeof opened, onclose?: () => void)}
-  <Notice icon="person" {onclose}>
+  <Notice icon="person" {...onclose && { onclose }}>
     {words}
     {#snippet action()}
       {#if hidden.names}

@@ -264,7 +264,7 @@
               : studentDraft(view, protocols, standings[row.record] ?? {}, missedBy(row))
           }
         />
-        <LinkOffer {model} {view} record={row.record} isNeeded={row.needsLink} />
+        <LinkOffer {model} {view} record={row.record} isNeeded={row.needsLink === true} />
       {/snippet}
       {#snippet below(row: GradebookRow)}
         {const record = $derived(address.student ?? row.record)}
