@@ -1,4 +1,4 @@
-/** What campus sign-in stores in this browser. For a student, that is only their personal link and the sign-out URL. */
+/** What campus sign-in stores in this browser. For a student, that is only the sign-out URL. */
 import type { AccountClass } from '#shared/wire/wire.ts';
 import { HAS_SIGN_IN } from '../platform/browser/base.ts';
 import { forget, recall, remember, tabStorage } from '../platform/browser/storage.ts';

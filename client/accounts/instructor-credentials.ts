@@ -10,6 +10,7 @@ import { forgetOpenedDashboardLinks, tryTokens } from './link-secrets.ts';
 import type { Failure } from '../platform/net/retry-when-busy.ts';
 import { askOnce } from '../platform/net/ask-once.ts';
 import { forgetVisit, noteVisit } from './recent-visits.ts';
+import { forgetOutboxes } from '../platform/net/outbox-storage.ts';
 import { openSocket } from '../platform/net/open-socket.ts';
 import { saveFile } from '../platform/browser/save-file.ts';
 import { forget, keysUnder, recall, remember } from '../platform/browser/storage.ts';
@@ -37,7 +38,8 @@ export function preferTiedToken({ code, token }: Credential): void {
 /** Deletes the class from this browser, unless its token has changed. */
 export function dropOwnClass({ code, token }: Credential): void {
   if ((recall(`desk/${code}`) ?? token) !== token) return;
-  for (const key of ['desk', 'desk-saved']) forget(`${key}/${code}`);
+  for (const key of ['desk', 'desk-saved', 'desk-launch']) forget(`${key}/${code}`);
+  forgetOutboxes(token);
   forgetOwnClass(code);
   forgetVisit(code);
 }
@@ -52,10 +54,9 @@ export function storedOwnClasses(): readonly Credential[] {
 /** Deletes every dashboard's token from this browser, with all else that contains one or names its class. */
 export function dropAllOwnClasses(): void {
   const candidates = [...storedOwnClasses(), ...(recallAccount()?.classes ?? [])];
-  const tokens = [...candidates.map(({ token }) => token), ...tried.values()];
-  const outboxes = keysUnder('outbox/').filter((key) => tokens.some((token) => key.endsWith(`/${token}`)));
-  const keys = ['desk/', 'desk-next/', 'desk-saved/', 'desk-note/', 'desks'].flatMap(keysUnder);
-  for (const key of [...keys, ...outboxes]) forget(key);
+  for (const token of [...candidates.map((one) => one.token), ...tried.values()]) forgetOutboxes(token);
+  const keys = ['desk/', 'desk-next/', 'desk-saved/', 'desk-note/', 'desk-launch/', 'desks'].flatMap(keysUnder);
+  for (const key of keys) forget(key);
   for (const { code } of candidates) forgetVisit(code);
   forgetOpenedDashboardLinks();
   tried.clear();

@@ -1,7 +1,6 @@
 /** Requests that are sent before entering a room or a class. */
-import type { SelfIdentification } from '#shared/class/people/roster/identify.ts';
-import { nameTakenRefusal } from '#shared/wire/refusal.ts';
-import { classCredentials, credentialsNamed } from './student-credentials.ts';
+import type { Requests } from '#shared/wire/schemas.ts';
+import { classCredentials } from './student-credentials.ts';
 import { askOnce } from '../platform/net/ask-once.ts';
 import type { Connection } from '../platform/net/connection.svelte.ts';
 import { rememberBalancerKey } from '../platform/net/balancer-key.ts';
@@ -30,12 +29,12 @@ export async function lookUpCode(code: string, brief = false): Promise<Reply<'lo
   return reply;
 }
 
-/** Tokens of requests without a successful response, by code. A retry reuses the token and gets the same membership. */
-const unanswered = new Map<string, string>();
+/** What somebody says about themselves. A room takes only the name and `namesake`. */
+export type Introduction = Omit<Requests['attend'], 'code' | 'token'>;
 
 interface Entrance {
   readonly credentials: CredentialStore;
-  readonly join: (credential: Credential, said: SelfIdentification) => Promise<Reply<'join'>>;
+  readonly join: (credential: Credential, said: Introduction) => Promise<Reply<'join'>>;
   readonly nameOf: (connection: Connection, credential: Credential) => Promise<string | null | Failure>;
 }
 
@@ -51,8 +50,7 @@ export const JOIN_METHODS: Readonly<Record<'room' | 'class', Entrance>> = {
   },
   class: {
     credentials: classCredentials,
-    join: (credential, said) =>
-      sharedRequester(credential.code)('attend', { ...credential, ...said, returning: false }),
+    join: (credential, said) => sharedRequester(credential.code)('attend', { ...credential, ...said }),
     nameOf: async (connection, credential) => {
       const reply = await connection.request('enterClass', { ...credential, attended: 0 });
       if (!reply.ok) return reply;
@@ -61,42 +59,38 @@ export const JOIN_METHODS: Readonly<Record<'room' | 'class', Entrance>> = {
   },
 };
 
-/**
- * Joins a room or a class, and stores the credential. Somebody who has joined from this browser under the same name gets
- * their membership back, unless there are namesakes or this tab is switching to another person.
- */
-export async function enterByName(
-  of: 'room' | 'class',
-  code: string,
-  said: SelfIdentification,
-): Promise<Reply<'join'>> {
+/** Joins a room or a class, and stores the credential. A class may first ask for a PIN, by refusing. */
+export async function enterByName(of: 'room' | 'class', code: string, said: Introduction): Promise<Reply<'join'>> {
   const { credentials, join } = JOIN_METHODS[of];
   const name = said.name.trim();
   const namesake = said.namesake === true || said.identifier !== undefined;
-  const isDoubtful =
-    namesake ||
-    credentials.recall(code) === null ||
-    credentials.all(code).some((credential) => credential.namesake && isNamesake(credential.name ?? '', name));
-  const own = isDoubtful ? null : await ownCredential(of, code, name);
-  if (own !== null && 'ok' in own) return own;
-  if (own !== null) {
-    credentials.resume(own);
-    rememberName(said.name);
-    return { ok: true, code, token: own.token };
-  }
-  // A class would take them for another device, although their work may be in this browser.
-  const known = of === 'class' && isDoubtful && said.namesake !== true ? namesUsedHere(code, name) : [];
-  if (known.length > 0 && said.identifier === undefined) return nameTakenRefusal(name, known);
-  const reply = await withJoinToken(code, name, (token) => join({ code, token }, said));
+  const resumed = namesake || (said.pin ?? said.newPin) !== undefined ? null : await resumeByName(of, code, said.name);
+  if (resumed !== null) return resumed;
+  const reply = await join({ code, token: tokenFor(of, code, name) }, said);
   if (!reply.ok) return reply;
+  forgetToken(code, name);
   credentials.remember(reply, reply.name ?? name, namesake);
   if (of === 'room') wantSeat(code);
   rememberName(said.name);
   return reply;
 }
 
-const namesUsedHere = (code: string, name: string): readonly string[] =>
-  credentialsNamed(code, name).flatMap((credential) => credential.name ?? []);
+/**
+ * Gives somebody who has joined from this browser under the same name their membership back. Null if there is none, there
+ * are namesakes, or this tab is switching to another person.
+ */
+export async function resumeByName(of: 'room' | 'class', code: string, typed: string): Promise<Reply<'join'> | null> {
+  const { credentials } = JOIN_METHODS[of];
+  const name = typed.trim();
+  const isDoubtful =
+    credentials.recall(code) === null ||
+    credentials.all(code).some((credential) => credential.namesake && isNamesake(credential.name ?? '', name));
+  const own = isDoubtful ? null : await ownCredential(of, code, name);
+  if (own === null || 'ok' in own) return own;
+  credentials.resume(own);
+  rememberName(typed);
+  return { ok: true, code, token: own.token };
+}
 
 /** This browser's credential for the member who has this name, or who joined under it. Invalid ones are deleted. */
 async function ownCredential(
@@ -120,25 +114,21 @@ async function ownCredential(
   return candidates.length === 0 ? null : askOnce(find, openSocket(code, true));
 }
 
-export async function withJoinToken<Answered extends { readonly ok: boolean }>(
-  code: string,
-  name: string,
-  ask: (token: string) => Promise<Answered>,
-): Promise<Answered> {
-  const token = tokenFor(code, name);
-  const reply = await ask(token);
-  if (reply.ok) forgetToken(code, name);
-  return reply;
-}
+/** Tokens of requests to a room without a successful response, by code. */
+const unanswered = new Map<string, string>();
 
 /** A claim is stored by name, so that the next person at a shared computer does not inherit it. */
 const claimKey = (code: string, name: string): string => `claim/${code}/${nameKey(withoutNumber(name.trim()))}`;
 
-/** Stores the token across reloads, because the request may have got through, or the host may admit a claim meanwhile. */
-function tokenFor(code: string, name: string): string {
+/**
+ * A retry reuses its token, even after a reload, because the request may have got through or the host may admit a claim
+ * meanwhile. In a class, another name never does: the token would sign them in as the first student, without a PIN.
+ */
+function tokenFor(of: 'room' | 'class', code: string, name: string): string {
   const key = claimKey(code, name);
   const [sent, sentFor] = tabStorage.recall(`joining/${code}`)?.split('\n') ?? [];
-  const token = unanswered.get(code) ?? recall(key) ?? (sentFor === key ? sent : undefined) ?? newToken();
+  const ofRoom = of === 'room' ? (unanswered.get(code) ?? recall(key)) : null;
+  const token = ofRoom ?? (sentFor === key ? sent : undefined) ?? newToken();
   unanswered.set(code, token);
   tabStorage.remember(`joining/${code}`, `${token}\n${key}`);
   return token;
@@ -151,35 +141,23 @@ function forgetToken(code: string, name: string): void {
 }
 
 /**
- * Comes in under a name that is in use: at once in a class, and in a room when the host agrees. `again`: this page has
- * asked before. After admission, this browser stores the credential. Nobody is asked if it still has one.
+ * Asks a room's host for admission. `again`: this page has asked before. After admission, this browser stores the credential.
+ * Nobody is asked if it still has one.
  */
-export async function claimMembership(
-  of: 'class' | 'room',
-  code: string,
-  { name, identifier }: SelfIdentification,
-  again: boolean,
-): Promise<Reply<'claim'>> {
-  const { credentials } = JOIN_METHODS[of];
-  const own = again ? null : await ownCredential(of, code, name);
+export async function claimMembership(code: string, name: string, again: boolean): Promise<Reply<'claim'>> {
+  const own = again ? null : await ownCredential('room', code, name);
   if (own !== null && 'ok' in own) return own;
   if (own !== null) {
-    credentials.remember(own, name, own.namesake);
+    roomCredentials.remember(own, name, own.namesake);
     return { ok: true, in: true };
   }
-  const token = tokenFor(code, name);
+  const token = tokenFor('room', code, name);
   remember(claimKey(code, name), token);
-  const reply = await sharedRequester(code)('claim', {
-    code,
-    name,
-    token,
-    again,
-    ...(identifier !== undefined && { identifier }),
-  });
+  const reply = await sharedRequester(code)('claim', { code, name, token, again });
   if (reply.ok && reply.in) {
-    credentials.remember({ code, token }, name.trim(), identifier !== undefined || withoutNumber(name) !== name);
+    roomCredentials.remember({ code, token }, name.trim(), withoutNumber(name) !== name);
     rememberName(withoutNumber(name));
-    if (of === 'room') wantSeat(code);
+    wantSeat(code);
   }
   if (reply.ok ? reply.in : reply.code === 'claim-over') forgetToken(code, name);
   return reply;

@@ -4,7 +4,8 @@ import { forget, keysUnder, recall, remember } from '../platform/browser/storage
 import { recallAccount } from './campus-account.ts';
 import type { Credential } from '../platform/net/credentials.ts';
 
-const KEYRING_KEY = /^((class|link|desk|desk-next|desk-saved|desk-note)\/\w+|desks|recent|account)$/;
+const KEYRING_KEY =
+  /^((class|class-launch|link|desk|desk-launch|desk-next|desk-saved|desk-note)\/\w+|desks|recent|account)$/;
 /** These entries are lists, separated by spaces. */
 const LIST_KEY = /^(class\/\w+|desks)$/;
 
@@ -42,7 +43,10 @@ export function currentKeyring(): Keyring {
   const codes = [...new Set([...visited, ...listed, ...codesUnder('class/'), ...codesUnder('desk/')])];
   const tokens = fill(
     listEntry('desks', listed),
-    codes.flatMap((code) => [isTaught(code) ? stored(`desk/${code}`, `desk-next/${code}`) : {}, studentsIn(code)]),
+    codes.flatMap((code) => [
+      isTaught(code) ? stored(`desk/${code}`, `desk-next/${code}`, `desk-launch/${code}`) : {},
+      studentsIn(code),
+    ]),
   );
   // Rounding the times saves a request whenever a student changes rooms.
   const recent = visits
@@ -82,8 +86,11 @@ function studentsIn(code: string): Keyring {
   const students = listIn(recall(`class/${code}`))
     .filter((token) => !isRevoked({ code, token }))
     .slice(-STUDENTS_PER_CLASS);
-  const hasLink = students.includes(recall(`link/${code}`) ?? '');
-  return { ...listEntry(`class/${code}`, students), ...(hasLink && stored(`link/${code}`)) };
+  const hasVouched = students.some((item) => item.split('/')[0] === recall(`link/${code}`));
+  return {
+    ...listEntry(`class/${code}`, students),
+    ...(hasVouched && stored(`link/${code}`, `class-launch/${code}`)),
+  };
 }
 
 /** The proof of sign-in is left out, because it is long and lasts only an hour. */

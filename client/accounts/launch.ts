@@ -6,7 +6,9 @@ import { askOnce } from '../platform/net/ask-once.ts';
 import { sharedRequester } from '../platform/net/kept-connections.ts';
 import { withRetry, type Failure } from '../platform/net/retry-when-busy.ts';
 import { adoptLink, recallOwnClass } from './instructor-credentials.ts';
-import { enterWithLink } from './student-requests.ts';
+import { endOthersAccess, noteLaunchAccess } from './launch-access.ts';
+import { recallVouched } from './student-credentials.ts';
+import { signIn, type SignInOutcome, type SignInWish } from './student-requests.ts';
 
 /** Only the tab that began the launch has these, so nobody can plant their own launch with a link. */
 const FLOW = 'launch-flow';
@@ -26,7 +28,9 @@ export async function continueLaunch(): Promise<LaunchView | Failure | null> {
   history.replaceState(history.state, '', location.pathname);
   if (posted !== undefined) return finish(new URLSearchParams(decodeURIComponent(posted)));
   if (login.has('iss')) return begin(login);
-  return (JSON.parse(tabStorage.recall(LAUNCH) ?? 'null') as LaunchView | null) ?? refused('stale-launch');
+  const stored = tabStorage.recall(LAUNCH);
+  // Release 0.12.0 didn't store the person.
+  return stored === null ? refused('stale-launch') : ({ person: '', ...JSON.parse(stored) } as LaunchView);
 }
 
 async function begin(login: URLSearchParams): Promise<Failure | null> {
@@ -55,27 +59,36 @@ async function finish(posted: URLSearchParams): Promise<LaunchView | Failure> {
   if (flow === null) return refused('bad-launch');
   const state = posted.get('state') ?? '';
   const reply = await withRetry(() => askOnce(({ request }) => request('finishLaunch', { flow, state, idToken })));
+  // Somebody without a role in the course has come too, although the refusal doesn't say who.
+  if (reply.ok || reply.code === 'no-course-role') await endOthersAccess(reply.ok ? reply.person : null);
   if (!reply.ok) return reply;
-  const { proof, role, name, title, code } = reply;
-  const launch = { proof, role, name, title, code };
+  const { ok: _, ...launch } = reply;
   tabStorage.remember(LAUNCH, JSON.stringify(launch));
   return launch;
 }
 
-/** Gives this browser the student's or the teacher's way into the class. `again`: it has been told to wait before. */
-export async function enterCourse(
-  { proof, role }: LaunchView,
-  code: string,
-  again: boolean,
-): Promise<'done' | 'waits' | Failure> {
-  const held = role === 'teacher' ? recallOwnClass(code)?.token : undefined;
-  const reply = await withRetry(() =>
-    sharedRequester(code)('enterCourse', { code, proof, again, ...(held && { token: held }) }),
-  );
+/** Gives this browser the student's or the teacher's way into the class. */
+export async function enterCourse(launch: LaunchView, wish: Omit<SignInWish, 'by'>): Promise<SignInOutcome> {
+  if (launch.role === 'teacher') return enterAsTeacher(launch, wish);
+  const outcome = await signIn({ ...wish, by: { kind: 'launch', secret: launch.proof } });
+  const credential = outcome === 'done' ? recallVouched(wish.code) : null;
+  if (credential !== null) noteLaunchAccess(launch, credential);
+  return outcome;
+}
+
+async function enterAsTeacher(
+  launch: LaunchView,
+  { code, again = false }: Omit<SignInWish, 'by'>,
+): Promise<SignInOutcome> {
+  const held = recallOwnClass(code)?.token;
+  const request = { code, proof: launch.proof, again, ...(held && { token: held }) };
+  const reply = await withRetry(() => sharedRequester(code)('enterCourse', request));
   if (!reply.ok) return reply;
-  if (reply.token === null) return 'waits';
-  if (role === 'student') return (await enterWithLink(code, reply.token)) ?? 'done';
-  const adopted = await adoptLink(code, reply.token);
+  const { token } = reply;
+  if (token === null) return 'waits';
+  // A token that the browser had already may be the only copy of the teacher's own link.
+  if (token !== held) noteLaunchAccess(launch, { code, token });
+  const adopted = await adoptLink(code, token);
   askToPersist();
   return adopted.ok ? 'done' : adopted;
 }

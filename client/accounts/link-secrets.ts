@@ -52,21 +52,8 @@ export function takeOpenedLink(kind: 'class' | 'desk', code: string): OpenedLink
   const secret = secretIn(hash);
   history.replaceState(history.state, '', location.pathname + location.search);
   if (secret === null) forgetOpenedLink(kind, code);
-  else holdOpenedLink(kind, code, secret);
+  else tabStorage.remember(keyOf(kind, code), secret);
   return { secret };
-}
-
-export function holdOpenedLink(kind: 'class' | 'desk', code: string, secret: string): void {
-  tabStorage.remember(keyOf(kind, code), secret);
-}
-
-/** The code for adding a device that this tab was opened with, if any. It leaves the address bar. */
-export function takeOpenedPin(): { readonly pin: string; readonly name: string } | null {
-  const pin = /^#pin-(\d+)/.exec(location.hash)?.[1];
-  if (pin === undefined) return null;
-  const name = new URLSearchParams(location.hash).get('name') ?? '';
-  history.replaceState(history.state, '', location.pathname + location.search);
-  return { pin, name };
 }
 
 export function forgetOpenedLink(kind: 'class' | 'desk', code: string): void {

@@ -12,11 +12,10 @@ import {
 import type { Credential } from '../platform/net/credentials.ts';
 import { dropOwnClass, recallOwnClass } from './instructor-credentials.ts';
 import { askOnce } from '../platform/net/ask-once.ts';
-import { sharedRequester } from '../platform/net/kept-connections.ts';
 import { openSocket } from '../platform/net/open-socket.ts';
 import { forgetVisit } from './recent-visits.ts';
 import { withRetry, type Failure } from '../platform/net/retry-when-busy.ts';
-import { enterWithLink } from './student-requests.ts';
+import { signIn, type SignInOutcome, type SignInWish } from './student-requests.ts';
 
 /** Why somebody signs in: to enter a class as a student, to tie it to their account, or to teach. */
 export type SignInPurpose =
@@ -66,7 +65,7 @@ export function takeSignInResponse(): void {
 }
 
 /** Advances the sign-in as far as possible. After a reload or a lost connection, it resumes where it stopped. */
-export async function continueSignIn(): Promise<'done' | 'waits' | Failure> {
+export async function continueSignIn(answer: Pick<SignInWish, 'mine'> = {}): Promise<SignInOutcome> {
   const visit = recallVisit();
   if (visit === null) return refused('sign-in-expired');
   const { purpose, flow, response, signedIn, waits = false } = visit;
@@ -84,15 +83,9 @@ export async function continueSignIn(): Promise<'done' | 'waits' | Failure> {
     const refusal = purpose.kind === 'tie' ? await tie(purpose, proof) : null;
     return refusal ?? (await findClasses(signedIn)) ?? 'done';
   }
-  const { code } = purpose;
-  const reply = await withRetry(() => sharedRequester(code)('accountLink', { code, proof, again: waits }));
-  if (!reply.ok) return reply;
-  const { link } = reply;
-  if (link === null) {
-    if (!waits) keep({ ...visit, waits: true });
-    return 'waits';
-  }
-  return (await enterWithLink(code, link)) ?? 'done';
+  const outcome = await signIn({ code: purpose.code, by: { kind: 'account', secret: proof }, again: waits, ...answer });
+  if (outcome === 'waits' && !waits) keep({ ...visit, waits: true });
+  return outcome;
 }
 
 async function tie({ code, token }: Credential, proof: string): Promise<Failure | null> {

@@ -5,7 +5,6 @@
   import { formatCode } from '../platform/net/credentials.ts';
   import Later from '../ui/parts/Later.svelte';
   import { route } from '../platform/browser/navigation.ts';
-  import DeviceButton from '../class/people/student/DeviceButton.svelte';
   import StudentIdentity, { type IdentityControls } from '../class/people/student/StudentIdentity.svelte';
   import EnterByCode from '../game/room/joining/EnterByCode.svelte';
   import { playableProtocols } from '../protocol.ts';
@@ -24,7 +23,8 @@
 {:else}
   {#key code}
     <StudentIdentity {code}>
-      {#snippet children({ credential, refresh, release, signOut }: IdentityControls)}
+      {#snippet children(identity: IdentityControls)}
+        {const { credential, refresh } = $derived(identity)}
         {#if credential === null}
           <EnterByCode {code} of="class" onform={prefetch} onentered={refresh}>
             {#snippet homework(homework: readonly OpenHomework[], name: string)}
@@ -32,14 +32,11 @@
                 {#snippet children(HomeworkList)}<HomeworkList view={{ code, homework }} {name} />{/snippet}
               </Later>
             {/snippet}
-            {#snippet instead(name: string, label?: string, onskip?: () => void)}
-              <DeviceButton kind="enter" {name} {label} {onskip} />
-            {/snippet}
           </EnterByCode>
         {:else}
           <Joined title={m.class_title({ code: formatCode(code) })} screen={lazyClassPage} {prefetch}>
             {#snippet children(InClass)}
-              <InClass {credential} onsignout={signOut} onswitch={release} />
+              <InClass {credential} {identity} />
             {/snippet}
           </Joined>
         {/if}

@@ -1,5 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { traitsOf } from '#shared/class/meetings/agenda/step-traits.ts';
+  import type { StudentView } from '#shared/wire/class-view.ts';
   import { focusContent } from '../platform/browser/keep-focus.ts';
   import OwnTerm from '../class/marks/student/OwnTerm.svelte';
   import { m } from '#messages';
@@ -8,7 +10,8 @@
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { playableProtocols } from '../protocol.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
-  import { isPersonalLink } from '../accounts/student-credentials.ts';
+  import SignedOut from '../class/people/student/SignedOut.svelte';
+  import type { IdentityControls } from '../class/people/student/StudentIdentity.svelte';
   import Dialog from '../ui/parts/Dialog.svelte';
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
@@ -23,8 +26,9 @@
   import SoundSwitch from '../game/seat/SoundSwitch.svelte';
   import { modelOfPage } from './detour.svelte.ts';
 
-  let { credential, onsignout, onswitch }: { credential: Credential; onsignout: () => void; onswitch: () => void } =
-    $props();
+  let { credential, identity }: { credential: Credential; identity: IdentityControls } = $props();
+
+  const { release: onswitch, signOut: onsignout, signInAgain } = $derived(identity);
 
   const protocols = playableProtocols();
   // The model is created only once, because a different credential creates a new component.
@@ -34,7 +38,6 @@
 
   let showsMarks = $state(false);
 
-  const isLink = untrack(() => isPersonalLink(credential));
   const code = $derived(formatCode(credential.code));
   const trouble = $derived(model.trouble);
   const view = $derived(model.view);
@@ -42,6 +45,14 @@
   const isPuzzle = $derived(view?.role === 'student' && view.warmUp !== null);
   const room = $derived(view?.role === 'student' && view.place !== null ? model.rooms.get(view.place.room) : undefined);
   const seated = $derived(room !== undefined && view?.rehearsal !== 'ended' && hasSeatBar(room) ? room : null);
+
+  /** Whether the student has no game, puzzle or question that choosing a PIN would keep them from. */
+  function isIdle({ absent, recess, activity, quiz }: StudentView): boolean {
+    if (absent ?? recess) return true;
+    const { hasPuzzle, votes, ticket } = traitsOf(activity);
+    const isAnswering = ticket === 'open' || (quiz !== null && quiz.answered < quiz.size);
+    return activity.games !== 'on' && !hasPuzzle && votes === null && !isAnswering;
+  }
 
   function attend(): void {
     model.attend();
@@ -62,18 +73,12 @@
   seat={seated === null ? undefined : seat}
 >
   {#snippet bar()}
-    <ClassBar {model} code={credential.code} {isLink} onmarks={() => (showsMarks = true)} {onswitch} {onsignout} />
+    <ClassBar {model} {credential} onmarks={() => (showsMarks = true)} {onswitch} {onsignout} />
     {#if seated !== null}<SoundSwitch view={seated.view} />{:else}{@render hand()}{/if}
   {/snippet}
   {#if trouble !== null}
-    {#if isLink && (trouble === 'removed' || trouble.code === 'bad-token')}
-      <RoomNote heading={m.link_signed_out()} words={m.link_signed_out_words()}>
-        <button class="button" onclick={onsignout}>{m.link_without()}</button>
-      </RoomNote>
-    {:else if model.elsewhere}
-      <RoomNote heading={m.link_signed_out()} words={m.class_signed_out_words()}>
-        <button class="button" onclick={onsignout}>{m.class_enter_anew()}</button>
-      </RoomNote>
+    {#if trouble === 'removed' ? model.elsewhere : trouble.code === 'bad-token'}
+      <SignedOut onagain={signInAgain} />
     {:else}
       <RoomNote
         heading={trouble === 'removed' ? m.class_removed() : m.class_not_here({ code })}
@@ -88,6 +93,11 @@
     <RoomNote heading={m.rehearsal_ended()} words={m.refusal_rehearsal_ended()} />
   {:else if view.role === 'instructor'}
     <RoomNote heading={m.class_is_desk()} words={m.class_is_desk_words()} />
+  {:else if view.needsPin && isIdle(view)}
+    {const name = $derived(view.name ?? '')}
+    <Later part={() => import('../class/people/student/FirstPin.svelte')}>
+      {#snippet children(FirstPin)}<FirstPin {credential} {name} {onswitch} onset={focusContent} />{/snippet}
+    </Later>
   {:else}
     {#if view.rehearsal === 'on'}<RehearsalBadge />{/if}
     {#if view.absent || (view.recess && model.debrief.cursor === null)}

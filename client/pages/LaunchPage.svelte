@@ -4,10 +4,11 @@
   import { m } from '#messages';
   import { recallOwnClass } from '../accounts/instructor-credentials.ts';
   import { continueLaunch, endLaunch, enterCourse } from '../accounts/launch.ts';
+  import type { SignInOutcome, SignInWish } from '../accounts/student-requests.ts';
   import { connectCourse } from '../class/lms/connect-course.ts';
   import ConnectCourse from '../class/lms/ConnectCourse.svelte';
-  import { withBase } from '../platform/browser/base.ts';
-  import { goToDashboard } from '../platform/browser/navigation.ts';
+  import WasThisYou from '../class/people/student/WasThisYou.svelte';
+  import { goToDashboard, replaceWithClass } from '../platform/browser/navigation.ts';
   import type { Failure } from '../platform/net/retry-when-busy.ts';
   import Fault from '../ui/parts/Fault.svelte';
   import Page from '../ui/parts/Page.svelte';
@@ -18,24 +19,25 @@
   const ASK_AGAIN_MS = 4000;
 
   let launch = $state.raw<LaunchView | null>(null);
-  let outcome = $state.raw<'waits' | Failure | null>(null);
+  let outcome = $state.raw<Exclude<SignInOutcome, 'done'> | null>(null);
   let refusal = $state.raw<Failure | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isClosed = false;
 
-  async function enter(who: LaunchView, code: string): Promise<void> {
+  async function enter(who: LaunchView, code: string, answer: Pick<SignInWish, 'mine'> = {}): Promise<void> {
     clearTimeout(timer);
-    const next = await enterCourse(who, code, outcome === 'waits');
+    if (outcome !== 'waits') outcome = null;
+    const next = await enterCourse(who, { code, again: outcome === 'waits', ...answer });
     if (isClosed) return;
     if (next === 'done') {
       // The next person at this computer mustn't find the proof.
       endLaunch();
-      if (who.role === 'student') location.replace(withBase(`/class/${code}`));
+      if (who.role === 'student') void replaceWithClass(code);
       else void goToDashboard(code, { replace: true });
       return;
     }
     // A lost connection doesn't end the wait.
-    if (next === 'waits' || next.code !== 'offline' || outcome !== 'waits') outcome = next;
+    if (next === 'waits' || 'typed' in next || next.code !== 'offline' || outcome !== 'waits') outcome = next;
     if (outcome === 'waits') timer = setTimeout(() => void enter(who, code), ASK_AGAIN_MS);
   }
 
@@ -64,7 +66,14 @@
 
 <Page title={launch?.title ?? m.lms_heading()}>
   {#if outcome !== null && outcome !== 'waits'}
-    <RoomNote heading={m.sign_in_failed()} words={refusalWords(outcome)} />
+    {#if 'ok' in outcome}
+      <RoomNote heading={m.sign_in_failed()} words={refusalWords(outcome)} />
+    {:else}
+      <WasThisYou
+        {...outcome}
+        onanswer={(mine: boolean) => launch?.code && void enter(launch, launch.code, { mine })}
+      />
+    {/if}
   {:else if launch === null || (launch.code !== null && outcome === null)}
     <p class="muted waiting-note" role="status">{m.sign_in_checking()}</p>
   {:else if launch.role === 'student'}

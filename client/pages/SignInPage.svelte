@@ -2,8 +2,9 @@
   import { onMount } from 'svelte';
   import { m } from '#messages';
   import { requireFreshSignIn } from '../accounts/campus-account.ts';
-  import type { Failure } from '../platform/net/retry-when-busy.ts';
   import { continueSignIn, endVisit, recallVisit, takeSignInResponse } from '../accounts/sign-in.ts';
+  import type { SignInOutcome, SignInWish } from '../accounts/student-requests.ts';
+  import WasThisYou from '../class/people/student/WasThisYou.svelte';
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import SignInButton from '../ui/parts/SignInButton.svelte';
@@ -15,7 +16,7 @@
 
   takeSignInResponse();
   let visit = $state.raw(recallVisit());
-  let outcome = $state.raw<'waits' | Failure | null>(null);
+  let outcome = $state.raw<Exclude<SignInOutcome, 'done'> | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isClosed = false;
 
@@ -30,13 +31,15 @@
     leave();
   }
 
-  async function advance(): Promise<void> {
-    const next = await continueSignIn();
+  async function advance(answer?: Pick<SignInWish, 'mine'>): Promise<void> {
+    if (answer !== undefined) outcome = null;
+    const next = await continueSignIn(answer);
     if (isClosed) return endVisit();
     visit = recallVisit() ?? visit;
     if (next === 'done') return leave();
     // A lost connection doesn't end the wait.
-    outcome = next !== 'waits' && next.code === 'offline' && visit?.waits === true ? 'waits' : next;
+    const isOffline = next !== 'waits' && 'ok' in next && next.code === 'offline';
+    outcome = isOffline && visit?.waits === true ? 'waits' : next;
     if (outcome === 'waits') timer = setTimeout(() => void advance(), ASK_AGAIN_MS);
   }
 
@@ -53,6 +56,8 @@
 <Page title={m.sign_in_title()}>
   {#if outcome === null}
     <p class="muted waiting-note" role="status">{m.sign_in_checking()}</p>
+  {:else if outcome !== 'waits' && 'typed' in outcome}
+    <WasThisYou {...outcome} onanswer={(mine: boolean) => void advance({ mine })} />
   {:else}
     {const label = $derived(visit?.signedIn?.label ?? '')}
     {const waits = $derived(outcome === 'waits')}

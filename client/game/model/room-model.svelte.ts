@@ -209,7 +209,8 @@ export class RoomModel {
 
   /** The marks for this room's attempt at an assignment of this class. */
   attemptEvidence(code: string): Promise<Reply<'attemptEvidence'>> {
-    return this.#rejoin.request('attemptEvidence', { code, token: this.#credential.token });
+    const { code: room, token } = this.#credential;
+    return this.#rejoin.request('attemptEvidence', { code, token, room });
   }
 
   /** The record of the last game, or of an earlier night. */

@@ -2,13 +2,12 @@
   import { onDestroy } from 'svelte';
   import { plainText } from '#shared/engine/room/typed-text.ts';
   import { findJoinCode, decodeLink } from '#shared/wire/altered-links.ts';
-  import type { ClassCard } from '#shared/wire/class-view.ts';
   import { m } from '#messages';
   import { rememberName } from '../../platform/net/credentials.ts';
   import { secretIn } from '../../accounts/link-secrets.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { Reply } from '../../platform/net/response.ts';
-  import { enterByName, lookUpCode } from '../../accounts/join-requests.ts';
+  import { enterByName, lookUpCode, resumeByName } from '../../accounts/join-requests.ts';
   import { JoinQuestions, type JoinAnswer } from '../../game/room/joining/join-questions.svelte.ts';
   import { handOver } from '../../game/room/joining/handed-over.ts';
   import { classCredentials } from '../../accounts/student-credentials.ts';
@@ -21,26 +20,19 @@
   let { name = $bindable(), code = $bindable() }: { name: string; code: string } = $props();
 
   type Refusal = Exclude<Reply<'join'>, { ok: true }>;
-  type Inside = { readonly ok: true; readonly go: () => Promise<unknown> };
-  const OF_NAMES: ReadonlySet<string> = new Set(['bad-name', 'not-on-roster']);
-  const OF_CODES: ReadonlySet<string> = new Set([
-    'unknown-room',
-    'room-full',
-    'class-locked',
-    'class-full',
-    'rehearsal-ended',
-  ]);
+  /** `go` is null if a room needs the name first. */
+  type Found = { readonly ok: true; readonly go: (() => Promise<unknown>) | null };
+  const OF_NAMES: ReadonlySet<string> = new Set(['bad-name']);
+  const OF_CODES: ReadonlySet<string> = new Set(['unknown-room', 'room-full']);
 
   let codeMissing = $state(false);
   let nameMissing = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
   let form = $state<HTMLFormElement>();
   const questions = new JoinQuestions(() => name);
-  /** The room or class that asked the current follow-up question. */
-  let target = $state.raw<{ readonly of: 'class' | 'room'; readonly code: string } | null>(null);
-  const isQuestioned = $derived(questions.current !== null && findJoinCode(code) === target?.code);
-  let card = $state.raw<ClassCard | null>(null);
-  const homework = $derived(findJoinCode(code) === card?.code ? card.homework : undefined);
+  /** The code of the room that asked the current follow-up question. */
+  let room = $state<string | null>(null);
+  const isQuestioned = $derived(questions.current !== null && findJoinCode(code) === room);
   const backoff = new JoinBackoff();
   onDestroy(() => backoff.close());
 
@@ -54,23 +46,31 @@
   }
 
   /** The code may belong to a room or to a class. */
-  async function enter(wanted: string, answer?: JoinAnswer): Promise<Refusal | Inside> {
+  async function enter(wanted: string, answer?: JoinAnswer): Promise<Refusal | Found> {
     const looked = await lookUpCode(wanted);
     if (!looked.ok) return looked;
-    const of = 'class' in looked ? 'class' : 'room';
-    if (wanted !== target?.code) questions.reset();
-    target = { of, code: wanted };
-    card = 'class' in looked ? looked.class : null;
-    const reply = await enterByName(of, wanted, questions.introduce(answer));
-    if (reply.ok) return { ok: true, go: () => goTo(of, reply.code) };
-    if (of === 'room' || reply.code !== 'name-taken' || classCredentials.all(wanted).length > 0) return reply;
-    // The class's own form also offers to pair this device with the student's other one.
-    handOver({ name, isPressed: true });
-    return { ok: true, go: () => goToClass(wanted) };
+    if ('class' in looked) return enterClass(wanted);
+    if (name.trim() === '') return { ok: true, go: null };
+    if (wanted !== room) questions.reset();
+    room = wanted;
+    const reply = await enterByName('room', wanted, questions.introduce(answer));
+    return reply.ok ? { ok: true, go: () => goToRoom(reply.code) } : reply;
   }
 
-  function goTo(of: 'class' | 'room', wanted: string): Promise<unknown> {
-    return of === 'class' ? goToClass(wanted) : goToRoom(wanted);
+  /** The class's own page asks for a PIN, or leads to its course, which needs no name. */
+  async function enterClass(wanted: string): Promise<Refusal | Found> {
+    const typed = name;
+    const isNamed = typed.trim() !== '';
+    const resumed = isNamed ? await resumeByName('class', wanted, typed) : null;
+    if (resumed?.ok === false) return resumed;
+    const go = (): Promise<unknown> => {
+      if (isNamed && resumed === null) {
+        if (classCredentials.recall(wanted) !== null) classCredentials.release(wanted);
+        handOver({ name: typed, isPressed: true });
+      }
+      return goToClass(wanted);
+    };
+    return { ok: true, go };
   }
 
   function submit(event: SubmitEvent): void {
@@ -94,33 +94,20 @@
     }
     refusal = null;
     codeMissing = wanted === null;
-    nameMissing = name.trim() === '';
-    if (wanted !== null && !nameMissing && !backoff.busy) {
+    nameMissing = codeMissing && name.trim() === '';
+    if (wanted !== null && !backoff.busy) {
       const reply = await backoff.ask(() => enter(findJoinCode(code) ?? wanted, answer));
       if (reply === null) return;
-      if (reply.ok) {
+      if (reply.ok && reply.go !== null) {
         void reply.go();
         return;
       }
-      if (!questions.take(reply)) refusal = reply;
+      if (reply.ok) nameMissing = true;
+      else if (!questions.take(reply)) refusal = reply;
     }
-    requestAnimationFrame(() => form?.querySelector<HTMLElement>('[aria-invalid=true], #identifier')?.focus());
+    requestAnimationFrame(() => form?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus());
   }
 </script>
-
-{#snippet offer()}
-  {#if card !== null && homework !== undefined}
-    {const view = $derived({ code: card.code, homework })}
-    <div class="full-row">
-      <Later
-        part={() => import('../../class/homework/student/HomeworkList.svelte')}
-        onshown={() => form?.scrollIntoView({ block: 'nearest' })}
-      >
-        {#snippet children(HomeworkList)}<HomeworkList {view} {name} />{/snippet}
-      </Later>
-    </div>
-  {/if}
-{/snippet}
 
 <form class="slip stack-2" aria-label={m.tidy_join_heading()} novalidate bind:this={form} onsubmit={submit}>
   <TextField
@@ -141,29 +128,27 @@
     error={nameError}
     note={isQuestioned ? 'way-back' : null}
   />
-  {#if isQuestioned && target !== null}
-    {const { of, code: wanted } = $derived(target)}
+  {#if isQuestioned && room !== null}
+    {const wanted = $derived(room)}
     <Later part={() => import('../../game/room/joining/AdmissionRequest.svelte')}>
       {#snippet children(AdmissionRequest)}
         <AdmissionRequest
-          {of}
           code={wanted}
           {questions}
           onanswer={(answer: JoinAnswer) => void join(answer)}
-          onback={() => goTo(of, wanted)}
+          onback={() => goToRoom(wanted)}
         />
       {/snippet}
     </Later>
   {/if}
   {#if backoff.again !== null}
     <JoinRetryNotice again={backoff.again} />
-  {:else if !isQuestioned || questions.current?.code === 'which-student'}
-    <button class={['button', { 'full-row': isQuestioned, primary: code.trim() !== '' }]} aria-disabled={backoff.busy}>
+  {:else if !isQuestioned}
+    <button class={['button', { primary: code.trim() !== '' }]} aria-disabled={backoff.busy}>
       {backoff.busy ? m.join_joining() : m.tidy_join()}
     </button>
   {/if}
   {#if otherError !== null}<p class="fault-text full-row" role="alert">{refusalWords(otherError)}</p>{/if}
-  {#if isQuestioned || refusal !== null}{@render offer()}{/if}
 </form>
 
 <style>
@@ -181,7 +166,7 @@
     margin-bottom: -0.25rem;
   }
   form > :global(.text-field:nth-child(-n + 2) input),
-  button:not(.full-row) {
+  button {
     grid-row: 2;
   }
   form > :global(.text-field p) {

@@ -180,6 +180,11 @@ export function goToClass(code: string, secret?: string): Promise<unknown> {
   return router.navigate('/class/:code', { params: { code }, ...(secret !== undefined && { hash: secret }) });
 }
 
+/** Takes the place of the current page in the history. */
+export function replaceWithClass(code: string): Promise<unknown> {
+  return router.navigate('/class/:code', { params: { code }, replace: true });
+}
+
 export function goToAssignment(code: string, number: string): Promise<unknown> {
   return router.navigate('/class/:code/assignment/:number', { params: { code, number } });
 }

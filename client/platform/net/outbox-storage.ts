@@ -1,5 +1,5 @@
 /** Keeps the queued commands of an outbox through a reload. Tabs with the same credential share it. */
-import { forget, recall, remember } from '../browser/storage.ts';
+import { forget, keysUnder, recall, remember } from '../browser/storage.ts';
 import type { Sendable, QueuedCommand } from './queued-command.ts';
 import type { Credential } from './credentials.ts';
 
@@ -21,6 +21,11 @@ export function outboxStorage<Kind extends Sendable>({ code, token }: Credential
       else remember(key, JSON.stringify(rest));
     },
   };
+}
+
+/** Deletes the commands that are queued under a token, in a class and in its rooms. */
+export function forgetOutboxes(token: string): void {
+  for (const key of keysUnder('outbox/')) if (key.endsWith(`/${token}`)) forget(key);
 }
 
 /** Checks only the shape. The server decides whether a command from an older page is still valid. */

@@ -28,9 +28,22 @@ const KINDS = {
   ],
   places: () => [
     [...keysOf('class/', 'claim/', 'outbox/'), ...rooms(false)],
-    keysOf('link/', 'attempt/', 'person/', 'worksheet/', 'joining/', 'opened-link/', 'reason/', 'revoked/'),
+    keysOf(
+      'link/',
+      'class-launch/',
+      'attempt/',
+      'person/',
+      'worksheet/',
+      'joining/',
+      'opened-link/',
+      'reason/',
+      'revoked/',
+    ),
   ],
-  classes: () => [keysOf('desk/', 'account'), keysOf('desks', 'desk-saved/', 'desk-next/', 'desk-note/')],
+  classes: () => [
+    keysOf('desk/', 'account'),
+    keysOf('desks', 'desk-saved/', 'desk-next/', 'desk-note/', 'desk-launch/'),
+  ],
 } satisfies Record<string, () => readonly [readonly string[], readonly string[]]>;
 export type Kind = keyof typeof KINDS;
 

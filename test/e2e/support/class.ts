@@ -1,5 +1,6 @@
 /** A class at real browsers: its instructor, and students who come in by its code. */
 import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
+import { PIN } from '../../support/by-name.ts';
 import { LiveInstructor } from '../../support/live-class.ts';
 import { expect } from '../fixtures.ts';
 import { Person } from './person.ts';
@@ -189,14 +190,25 @@ export async function attend(
   await page.getByRole('textbox', { name: /code/ }).fill(`${code.slice(0, 3).toLowerCase()} ${code.slice(3)}`);
   await page.getByRole('textbox', { name: /Your name/ }).fill(name);
   await page.getByRole('button', { name: /^Join/ }).click();
-  await page.waitForURL(`/class/${code}`);
+  await givePin(page);
   await expect(page.getByRole('heading', { name: 'You’re in' })).toBeVisible();
   return person;
 }
 
-/** Answers the form's question about a name that is in use, without pairing. */
-export async function goOnWithoutCode(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Yes, but restart unfinished work here' }).click();
+/** Answers the step after the name, which asks a new student to choose a PIN and anybody else to enter theirs. */
+export async function givePin(page: Page, pin = PIN): Promise<void> {
+  const field = page.locator('input[name=password]');
+  await field.fill(pin);
+  await field.press('Enter');
+  await expect(field).toBeHidden();
+}
+
+/** Fills in the form of a class's or a homework's page. */
+export async function giveNameAndPin(page: Page, name: string, pin = PIN): Promise<void> {
+  const field = page.locator('#app').getByRole('textbox', { name: /^(Your name|你的名字)$/ });
+  await field.fill(name);
+  await field.press('Enter');
+  await givePin(page, pin);
 }
 
 /** Presses a clicker's key on the projector, late enough not to count as a bounce. */

@@ -20,13 +20,11 @@
   interface Props {
     quiz: QuizView;
     send: (command: QuizCommand) => Promise<Failure | null>;
-    /** The instructor has replaced its mark, which this device isn't shown. */
-    isWithheld?: boolean;
     /** The homework accepts no more answers, so none is asked for. */
     isClosed?: boolean;
     children?: Snippet;
   }
-  let { quiz, send, isWithheld = false, isClosed = false, children }: Props = $props();
+  let { quiz, send, isClosed = false, children }: Props = $props();
 
   const NEWS_WORDS: Readonly<Record<QuizNews, () => string>> = {
     answered: m.quiz_answered_elsewhere,
@@ -165,11 +163,7 @@
     </p>
   {:else if isDone}
     {const score = $derived(
-      mastery
-        ? m.mastery_all()
-        : right === null
-          ? (isWithheld ? m.device_partial : sealedWords)()
-          : m.practice_score({ right, count: answered }),
+      mastery ? m.mastery_all() : right === null ? sealedWords() : m.practice_score({ right, count: answered }),
     )}
     {const isUnfinished = $derived(quiz.purpose === 'homework' && blank.length > 0)}
     <div class="card stack-2 pad-4">

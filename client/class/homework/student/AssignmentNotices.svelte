@@ -18,7 +18,6 @@
 </script>
 
 <div class="sticky-top" role="status">
-  {#if live.isLate}<Notice icon="wait">{m.assignment_late()}</Notice>{/if}
   {#if terms?.meetingOn}
     <Notice icon="person">
       {m.homework_meeting_on()}{sentenceGap()}<a class="bold" href={withBase(`/class/${code}`)}>
@@ -26,7 +25,7 @@
       </a>
     </Notice>
   {/if}
-  {#if terms?.until && isReaders && !live.isClosed && !live.isLate && minutes < NEAR_MINUTES}
+  {#if terms?.until && isReaders && !live.isClosed && minutes < NEAR_MINUTES}
     <Notice icon="wait">
       {m.assignment_near({ time: timeWords(terms.until) })}{sentenceGap()}<b role="timer" aria-live="off">
         {m.assignment_minutes_left({ count: minutes })}

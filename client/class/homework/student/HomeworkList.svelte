@@ -2,7 +2,7 @@
   import type { StudentView } from '#shared/wire/class-view.ts';
   import { withBase } from '#client/platform/browser/base.ts';
   import { m } from '#messages';
-  import { carryNameToHomework } from '#client/accounts/student-credentials.ts';
+  import { handOver } from '#client/game/room/joining/handed-over.ts';
   import Icon from '#client/ui/parts/Icon.svelte';
   import { deadlineWords } from '#client/ui/words/dates.ts';
   import { homeworkTitle } from '#client/ui/words/homework.ts';
@@ -26,7 +26,7 @@
           <a
             class="button breaks"
             href={withBase(`/class/${view.code}/assignment/${one.assignment}`)}
-            onclick={() => name.trim() !== '' && carryNameToHomework(view.code, name.trim())}
+            onclick={() => name.trim() !== '' && handOver({ name, isPressed: true })}
           >
             <bdi>{homeworkTitle(one)}</bdi>
           </a>

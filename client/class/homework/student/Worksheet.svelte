@@ -22,23 +22,26 @@
   import DesignTask from './DesignTask.svelte';
   import type { LiveTerms } from './live-terms.svelte.ts';
   import PuzzleTask from '../../meetings/student/PuzzleTask.svelte';
-  import EarlierTry from '../../people/student/EarlierTry.svelte';
+  import SignedOut from '../../people/student/SignedOut.svelte';
   import Quiz from '../../evidence/student/Quiz.svelte';
   import Fault from '#client/ui/parts/Fault.svelte';
 
-  /** One person's homework of questions, puzzles or parts of the course. A different token creates a new component. */
+  /** A student's homework of questions, puzzles or parts of the course. A different student creates a new component. */
   interface Props {
     code: string;
     assignment: number;
     token: string;
+    /** Says whose drafts of puzzles and designs this tab has. */
+    owner: string;
     title: string;
     task: Task;
     live: LiveTerms;
     /** Says why no more work is accepted. */
     closed: Snippet;
     onleave: () => void;
+    onsigninagain: () => void;
   }
-  let { code, assignment, token, title, task, live, closed, onleave }: Props = $props();
+  let { code, assignment, token, owner, title, task, live, closed, onleave, onsigninagain }: Props = $props();
 
   const protocols = offeredProtocols();
 
@@ -47,8 +50,8 @@
 
   let sheet = $state.raw<WorksheetView | null>(null);
   let trouble = $state.raw<Failure | null>(null);
-  let isWithheld = $state(false);
   let isSignedOut = $state(false);
+  let isRestarted = $state(false);
   let opened = $state<string | null>(null);
   let isInExam = $state(false);
   let isBeginning = $state(false);
@@ -63,12 +66,12 @@
     const reply = await withRetry(() => connection.request('worksheet', request));
     if (reply.ok) {
       sheet = reply.worksheet;
-      isWithheld = reply.withheld === true;
       live.takeOwn(reply.deadline);
     } else if (reply.code === 'assignment-closed') await live.refresh();
-    else if (reply.code === 'bad-token') {
+    else if (reply.code === 'bad-token') isSignedOut = true;
+    else if (reply.code === 'no-worksheet') {
       if (sheet === null) onleave();
-      else isSignedOut = true;
+      else isRestarted = true;
     }
     return reply.ok ? null : reply;
   }
@@ -90,15 +93,11 @@
     if (item?.kind !== 'lesson') opened = id;
     else if (!isBeginning) {
       isBeginning = true;
-      const reply = await beginAttempt({
-        code,
-        assignment,
-        role: roleInLesson(item.id),
-        worksheet: { token, lesson: id },
-      });
+      const reply = await beginAttempt({ code, assignment, token, role: roleInLesson(item.id), lesson: id });
       isBeginning = false;
       if (reply.ok) await goToRoom(reply.code);
       else if (reply.code === 'assignment-closed') await live.refresh();
+      else if (reply.code === 'bad-token') isSignedOut = true;
       else trouble = reply;
     }
   }
@@ -133,6 +132,8 @@
 {/snippet}
 
 {#if isSignedOut}
+  <SignedOut onagain={onsigninagain} />
+{:else if isRestarted}
   <RoomNote heading={m.worksheet_closed()} words={m.worksheet_closed_words()}>
     <button class="button primary" onclick={onleave}>{m.assignment_to()}</button>
   </RoomNote>
@@ -146,14 +147,14 @@
   {const item = $derived(findItem(opened))}
   {const id = $derived(opened)}
   {const solved = $derived(sheet.solved.includes(id))}
-  {const owner = $derived(protocolOfItem(protocols, id))}
-  <WithAnyProtocol of={owner ? { protocol: owner.outline.id } : {}}>
+  {const protocol = $derived(protocolOfItem(protocols, id))}
+  <WithAnyProtocol of={protocol ? { protocol: protocol.outline.id } : {}}>
     {#snippet children({ puzzleKit: kit, workshopScreen })}
       {#if item?.kind === 'workshop'}
         <!-- A draft outlives the tab, so its storage key has only a prefix of the token, which can't open the worksheet. -->
-        <DesignTask {item} {workshopScreen} owner={token.slice(0, 6)} {solved} {send} {leave} />
+        <DesignTask {item} {workshopScreen} owner={owner.slice(0, 6)} {solved} {send} {leave} />
       {:else if kit !== undefined}
-        <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} {solved} {send} {leave} />
+        <PuzzleTask {kit} {id} {owner} eyebrow={m.homework_heading()} {solved} {send} {leave} />
       {/if}
     {/snippet}
   </WithAnyProtocol>
@@ -163,9 +164,8 @@
     <h1 class="eyebrow breaks"><bdi>{title}</bdi></h1>
     {#if isClosed}{@render closed()}{/if}
     {#if quiz !== null && (isInExam || items.length === 0)}
-      {#if live.terms?.provisional && quiz.answered === 0 && quiz.mastery === undefined}<EarlierTry />{/if}
       {#key isClosed}
-        <Quiz {quiz} {send} {isWithheld} {isClosed}><p>{m.assignment_told()}</p></Quiz>
+        <Quiz {quiz} {send} {isClosed}><p>{m.assignment_told()}</p></Quiz>
       {/key}
     {:else}
       {const isExamDone = $derived(quiz !== null && quiz.answered === quiz.size)}

@@ -9,8 +9,7 @@ import { onWakeFromSleep } from '#client/platform/browser/waking.ts';
 import { lookAtAssignment } from '#client/accounts/student-requests.ts';
 import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
 
-export type Terms = DeadlineView &
-  Pick<AssignmentCard, 'yours' | 'deadlines' | 'extended' | 'meetingOn' | 'provisional'>;
+export type Terms = DeadlineView & Pick<AssignmentCard, 'yours' | 'deadlines' | 'extended' | 'meetingOn'>;
 
 const POLL_MS = 10_000;
 /** At the deadline, the page waits this long for the server to say whether it has just been moved. */
@@ -23,7 +22,7 @@ export class LiveTerms {
   readonly #clock = new PolledValue(() => performance.now());
   readonly #code: string;
   readonly #assignment: number;
-  readonly #as: () => string | null;
+  readonly #as: string | null;
   readonly #ongone: () => void;
 
   /** Milliseconds until the deadline. */
@@ -32,13 +31,10 @@ export class LiveTerms {
     return (until ?? Infinity) - now - Math.max(0, this.#clock.now - this.#seenAt);
   });
   readonly hasPassed = $derived(this.left <= 0);
-  readonly #isOver = $derived(this.terms?.open === false || this.left <= -CONFIRM_MS);
-  /** An unknown device isn't told whether its student has an extension, so it may go on. */
-  readonly isLate = $derived(this.#isOver && this.terms?.provisional === true);
-  readonly isClosed = $derived(this.#isOver && !this.isLate);
+  readonly isClosed = $derived(this.terms?.open === false || this.left <= -CONFIRM_MS);
 
-  /** `as` gives the token by which the server knows the reader. `ongone` is called if the assignment was deleted. */
-  constructor(code: string, card: AssignmentCard, as: () => string | null, ongone: () => void) {
+  /** `as` is the reader's token, if they are a student. `ongone` is called if the assignment was deleted. */
+  constructor(code: string, card: AssignmentCard, as: string | null, ongone: () => void) {
     this.#code = code;
     this.#assignment = card.assignment;
     this.#as = as;
@@ -60,9 +56,7 @@ export class LiveTerms {
   }
 
   async refresh(): Promise<void> {
-    const as = this.#as();
-    const reply = await lookAtAssignment(this.#code, this.#assignment, as);
-    if (as !== this.#as()) return;
+    const reply = await lookAtAssignment(this.#code, this.#assignment, this.#as);
     if (reply.ok) this.#take(reply.assignment);
     else if (reply.code === 'unknown-assignment') this.#ongone();
   }

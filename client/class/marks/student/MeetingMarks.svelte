@@ -3,7 +3,6 @@
   import type { StudentView } from '#shared/wire/class-view.ts';
   import { mistakeAmong, type OwnStandingsView, type StudentMarksView } from '#shared/wire/marks-view.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
-  import PartialMarks from '../../people/student/PartialMarks.svelte';
   import OwnMarks from './OwnMarks.svelte';
   import OwnStandings from './OwnStandings.svelte';
   import { provideRoomReplays } from '../../base/replays.ts';
@@ -17,7 +16,7 @@
   const work = new LiveQuery(
     () => model.request('evidence', { scope, who: view.student }),
     // Serialized, because the view updates much more often than the marks do.
-    () => (view.marks.withheld ? null : JSON.stringify([view.marks, view.corrections, view.termStamp])),
+    () => JSON.stringify([view.marks, view.corrections, view.termStamp]),
   );
 
   /** A mistake from earlier work is left to My marks. */
@@ -31,9 +30,7 @@
   }
 </script>
 
-{#if view.marks.withheld}
-  <div class="page-body"><PartialMarks {view} /></div>
-{:else if work.answer !== null}
+{#if work.answer !== null}
   <div class="page-body stack-5 one-column">
     <OwnMarks work={work.answer} corrected={view.marks.meeting in view.corrections} />
     <OwnStandings standings={work.answer.standings ?? {}} mistakes={mistakesIn(work.answer)} {view} level={2} />

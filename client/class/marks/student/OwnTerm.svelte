@@ -1,12 +1,10 @@
 <script lang="ts">
   import { averageOf } from '#shared/class/marks/gradebook.ts';
   import type { StudentView } from '#shared/wire/class-view.ts';
-  import { HAS_SIGN_IN } from '#client/platform/browser/base.ts';
   import { m } from '#messages';
   import SignInButton from '#client/ui/parts/SignInButton.svelte';
   import { markKindWords } from '#client/ui/words/marks.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
-  import PartialMarks from '../../people/student/PartialMarks.svelte';
   import OwnStandings from './OwnStandings.svelte';
   import OwnTermEntry from './OwnTermEntry.svelte';
   import { LiveQuery } from '../../base/fetched.svelte.ts';
@@ -19,7 +17,7 @@
   const fetched = new LiveQuery(
     () => model.request('ownTerm', {}),
     // Serialized, because the view updates much more often than the marks do.
-    () => JSON.stringify([view.marks, view.homework, view.corrections, view.termStamp, view.proven]),
+    () => JSON.stringify([view.marks, view.homework, view.corrections, view.termStamp, view.verified]),
     { staleIn: ({ gradebook }) => gradebook.staleIn },
   );
   const reply = $derived(fetched.refusal ?? fetched.answer);
@@ -29,30 +27,27 @@
 
 {#if reply === null}
   <p class="quiet" role="status">{m.keep_coming()}</p>
-{:else if !reply.ok && reply.code === 'link-required' && HAS_SIGN_IN}
-  <div class="stack-3">
-    <p role="alert">{m.sign_in_needed()}</p>
-    <SignInButton purpose={{ kind: 'study', code: view.code }} primary />
-  </div>
 {:else if !reply.ok}
   <Fault of={reply} />
-  {#if reply.code !== 'link-required'}
-    <p><button class="button" onclick={() => void fetched.refresh()}>{m.room_again()}</button></p>
-  {/if}
+  <p><button class="button" onclick={() => void fetched.refresh()}>{m.room_again()}</button></p>
 {:else}
   {const book = $derived(reply.gradebook)}
   {const [row] = $derived(book.rows)}
-  {const isPartial = $derived(book.partial ?? view.provisional)}
-  {#if isPartial}<PartialMarks {view} />{/if}
+  {#if book.partial}
+    <div class="callout stack-2">
+      <p>{m.own_term_unverified()}</p>
+      <SignInButton purpose={{ kind: 'study', code: view.code }} />
+    </div>
+  {/if}
   <div class="parts">
     <OwnStandings standings={reply.standings} mistakes={reply.mistakes} {view} {isAsked} level={3} />
     {#if row === undefined || book.columns.length === 0}
-      {#if !isPartial}<p class="quiet">{m.own_term_empty()}</p>{/if}
+      {#if !book.partial}<p class="quiet">{m.own_term_empty()}</p>{/if}
     {:else}
       {const average = $derived(averageOf(book, row, book.gradeBy))}
       <section class="stack-3 one-column" aria-labelledby={uid}>
         <h3 class="heading-5" id={uid}>{m.own_term_work()}</h3>
-        {#if !isPartial}
+        {#if !book.partial}
           <div>
             <p>
               <b>{m.term_average()}</b>

@@ -7,7 +7,7 @@
     type GradebookRow,
     type HomeworkColumn,
   } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
+  import { MARK_KINDS } from '#shared/class/base/columns.ts';
   import type { StudentView } from '#shared/wire/class-view.ts';
   import { withBase } from '#client/platform/browser/base.ts';
   import { m } from '#messages';
@@ -17,7 +17,6 @@
   import { conceptWords } from '#client/ui/words/by-id.ts';
   import { deadlineWords } from '#client/ui/words/dates.ts';
   import { columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
-  import { markKindWords } from '#client/ui/words/marks.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
   import ActivityList from '../../evidence/ActivityList.svelte';
   import CellMarks from '../../evidence/grids/CellMarks.svelte';
@@ -40,9 +39,7 @@
   const { scope, isLeftOut, part } = $derived(columnTraits(column));
   const cells = $derived(MARK_KINDS.map((kind) => cellOf(book, row, index, kind)));
   const hasWork = $derived(
-    scope !== null &&
-      !row.withheld?.includes(column.id) &&
-      cells.some(({ state, computed }) => computed !== null || state === 'missing'),
+    scope !== null && cells.some(({ state, computed }) => computed !== null || state === 'missing'),
   );
   const { adjustment } = $derived(cellOf(book, row, index, book.gradeBy));
 
@@ -51,8 +48,6 @@
     if (until === null) return open === undefined;
     return extension > until || view.homework.some((one) => one.assignment === assignment && one.until === extension);
   }
-
-  const ownKindWords = (kind: MarkKind): string => m.device_mark_here({ kind: markKindWords(kind) });
 
   /** A term has many columns, and the server may have to load each, so their work is fetched only as the page scrolls. */
   let isNear = $state(false);
@@ -81,11 +76,7 @@
       {m.own_term_left_out()}
     </p>
   {/if}
-  {#if row.withheld?.includes(column.id) === true || (view.provisional && row.marks[index] === null)}
-    <p class="muted">{m.book_not_shown()}</p>
-  {:else if !column.sealed}
-    <CellMarks {book} {row} {column} work={work.answer} kindWords={view.provisional && ownKindWords} />
-  {/if}
+  {#if !column.sealed}<CellMarks {book} {row} {column} work={work.answer} />{/if}
   {#if column.kind === 'meeting' && column.meeting in view.corrections && row.marks[index]}
     <p class="note">{m.marks_key_corrected()}</p>
   {/if}

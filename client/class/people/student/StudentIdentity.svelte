@@ -9,28 +9,36 @@
     /** Lets somebody else use this tab. The credential stays in the browser. */
     readonly release: () => void;
     readonly signOut: () => void;
+    /** Forgets a credential that the server no longer takes, and takes its name to the form. */
+    readonly signInAgain: () => void;
   }
 </script>
 
 <script lang="ts">
   import { onDestroy, onMount, untrack, type Snippet } from 'svelte';
-  import type { TypedWork } from '#shared/wire/wire.ts';
   import { onStorageChange } from '#client/platform/browser/storage.ts';
   import { m } from '#messages';
   import { requireFreshSignIn } from '#client/accounts/campus-account.ts';
   import { formatCode } from '#client/platform/net/credentials.ts';
-  import { dropName, previewLink, signIn } from '#client/accounts/student-requests.ts';
-  import { forgetOpenedLink, takeOpenedLink, takeOpenedPin, type OpenedLink } from '#client/accounts/link-secrets.ts';
+  import {
+    dropName,
+    previewSignIn,
+    signIn,
+    signOut,
+    type SignInWish,
+    type WorkQuestion,
+  } from '#client/accounts/student-requests.ts';
+  import { forgetOpenedLink, takeOpenedLink, tryTokens, type OpenedLink } from '#client/accounts/link-secrets.ts';
   import { tellOtherTabs } from '#client/accounts/other-tabs.ts';
-  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
-  import { classCredentials, isPersonalLink, keepPersonalLink, signOut } from '#client/accounts/student-credentials.ts';
+  import type { Failure } from '#client/platform/net/retry-when-busy.ts';
+  import { classCredentials, forgetStudent } from '#client/accounts/student-credentials.ts';
+  import { handOver } from '#client/game/room/joining/handed-over.ts';
   import { JoinBackoff } from '#client/platform/net/join-backoff.svelte.ts';
   import JoinRetryNotice from '#client/ui/parts/JoinRetryNotice.svelte';
   import Later from '#client/ui/parts/Later.svelte';
   import Page from '#client/ui/parts/Page.svelte';
   import RoomNote from '#client/ui/parts/RoomNote.svelte';
   import { refusalWords } from '#client/ui/words/refusals.ts';
-  import { provideDeviceDialog, type DeviceTask } from './device-task.ts';
 
   /**
    * Finds out which student this tab is: the one whose personal link was opened, or else the stored one. A link waits for
@@ -38,17 +46,13 @@
    */
   let { code, children }: { code: string; children: Snippet<[IdentityControls]> } = $props();
 
-  interface CheckedLink extends OpenedLink {
-    readonly name?: string;
-    readonly typed?: TypedWork | undefined;
+  interface CheckedLink extends OpenedLink, Partial<WorkQuestion> {
     readonly refusal?: Failure;
   }
 
   let credential = $state.raw(untrack(() => classCredentials.recall(code)));
   /** The link that was opened. With neither `name` nor `refusal`, the server is being asked about it. */
   let link = $state.raw<CheckedLink | null>(null);
-  let deviceTask = $state.raw<DeviceTask | null>(null);
-  provideDeviceDialog((task) => (deviceTask = task));
 
   /** The credential that this tab has switched away from. */
   let released: Credential | null = null;
@@ -78,8 +82,14 @@
     },
     signOut: () => {
       requireFreshSignIn();
-      if (credential !== null) signOut(credential);
+      if (credential !== null) void signOut(credential);
       tellOtherTabs('signed-out');
+      refresh();
+    },
+    signInAgain: () => {
+      const name = classCredentials.all(code).find(({ token }) => token === credential?.token)?.name;
+      if (credential !== null) forgetStudent(credential);
+      if (name) handOver({ name, isPressed: true });
       refresh();
     },
   };
@@ -93,34 +103,30 @@
     link = null;
   }
 
+  const wishOf = (secret: string): SignInWish => ({ code, by: { kind: 'link', secret } });
+
   async function preview(secret: string | null): Promise<void> {
     const asked = (link = { secret });
     if (secret === null) return;
-    const reply = await backoff.ask(() => withRetry(() => previewLink(code, secret)));
+    let whole = secret;
+    const reply = await backoff.ask(() =>
+      tryTokens(secret, 'bad-personal-link', (tried) => previewSignIn(wishOf((whole = tried)))),
+    );
     if (reply === null || link !== asked) return;
     if (!reply.ok) link = { secret, refusal: reply };
-    else if (reply.in === true && reply.typed === undefined && isPersonalLink(reply)) {
-      keepPersonalLink({ code, token: reply.token });
-      close();
-    } else link = { secret: reply.token, name: reply.name ?? '', typed: reply.typed };
+    else if ('waits' in reply || reply.in) close();
+    else link = { secret: whole, name: reply.name, ...(reply.typed && { typed: reply.typed }) };
   }
 
-  async function confirm(secret: string, claimed?: string): Promise<void> {
+  async function confirm(secret: string, answer: Pick<SignInWish, 'mine'> = {}): Promise<void> {
     const asked = (link = { secret });
-    const reply = await backoff.ask(() => withRetry(() => signIn(code, secret, claimed)));
-    if (reply === null || link !== asked) return;
-    if (reply.ok) close();
-    else link = { secret, refusal: reply };
-  }
-
-  function changeDevice(): void {
-    deviceTask = null;
-    refresh();
+    const outcome = await signIn({ ...wishOf(secret), ...answer });
+    if (link !== asked) return;
+    if (typeof outcome === 'string') close();
+    else link = { secret, ...('ok' in outcome ? { refusal: outcome } : outcome) };
   }
 
   function look(): void {
-    const scanned = takeOpenedPin();
-    if (scanned !== null) deviceTask = { kind: 'enter', ...scanned };
     const opened = takeOpenedLink('class', code);
     if (opened !== null) void preview(opened.secret);
   }
@@ -130,8 +136,9 @@
   // Signing out, or opening another student's link, also applies to the browser's other tabs.
   onMount(() =>
     onStorageChange(`class/${code}`, () => {
-      if (credential !== null && !classCredentials.all(code).some(({ token }) => token === credential?.token))
-        identity.signOut();
+      if (credential === null || classCredentials.all(code).some(({ token }) => token === credential?.token)) return;
+      forgetStudent(credential);
+      refresh();
     }),
   );
 </script>
@@ -140,25 +147,13 @@
 
 {#if link === null}
   {#key credential}{@render children(identity)}{/key}
-  {#if deviceTask !== null}
-    {const task = $derived(deviceTask)}
-    <Later part={() => import('./DeviceDialog.svelte')}>
-      {#snippet children(DeviceDialog)}
-        <DeviceDialog {code} {credential} {task} onchange={changeDevice} onclose={() => (deviceTask = null)} />
-      {/snippet}
-    </Later>
-  {/if}
 {:else}
   {const { secret, name, typed, refusal } = $derived(link)}
   <Page title={m.class_title({ code: formatCode(code) })}>
     {#if secret !== null && name !== undefined && typed !== undefined}
       <Later part={() => import('./WasThisYou.svelte')}>
         {#snippet children(WasThisYou)}
-          <WasThisYou
-            {name}
-            {typed}
-            onanswer={(isMine: boolean) => void confirm(secret, isMine ? (typed.name ?? name) : undefined)}
-          />
+          <WasThisYou {name} {typed} onanswer={(mine: boolean) => void confirm(secret, { mine })} />
         {/snippet}
       </Later>
     {:else if secret !== null && name !== undefined}

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { TypedWork } from '#shared/wire/wire.ts';
   import { m } from '#messages';
+  import type { WorkQuestion } from '#client/accounts/student-requests.ts';
   import RoomNote from '#client/ui/parts/RoomNote.svelte';
   import { listed, sentences } from '#client/ui/words/text.ts';
 
-  /** Asks the owner of a personal link about the work that a typed name has done in their record. */
-  let { name, typed, onanswer }: { name: string; typed: TypedWork; onanswer: (isMine: boolean) => void } = $props();
+  /** Asks a student, at their first verification, about the work that was done under their name. */
+  let { name, typed, onanswer }: WorkQuestion & { onanswer: (isMine: boolean) => void } = $props();
 
   const work = $derived([
     ...typed.meetings.map((meeting) => m.term_meeting({ meeting })),
@@ -13,13 +13,13 @@
   ]);
   const words = $derived(
     sentences([
-      m.device_typed({ name: typed.name ?? name }),
-      work.length > 0 ? m.device_typed_work({ work: listed(work) }) : undefined,
+      m.typed_name({ name: typed.name ?? name }),
+      work.length > 0 ? m.typed_work({ work: listed(work) }) : undefined,
     ]),
   );
 </script>
 
-<RoomNote heading={m.device_was_you({ name })} {words}>
-  <button class="button primary" onclick={() => onanswer(true)}>{m.assignment_me()}</button>
-  <button class="button" onclick={() => onanswer(false)}>{m.device_not_me()}</button>
+<RoomNote heading={m.typed_was_you({ name })} {words}>
+  <button class="button primary" onclick={() => onanswer(true)}>{m.typed_mine()}</button>
+  <button class="button" onclick={() => onanswer(false)}>{m.typed_not_mine()}</button>
 </RoomNote>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { goHome } from '#client/platform/browser/navigation.ts';
   import { m } from '#messages';
-  import { formatCode } from '#client/platform/net/credentials.ts';
+  import { formatCode, type Credential } from '#client/platform/net/credentials.ts';
   import { offerToDeleteData } from '#client/replay/library/LeftBehind.svelte';
   import CodeAndStatus from '#client/ui/parts/CodeAndStatus.svelte';
   import Icon from '#client/ui/parts/Icon.svelte';
@@ -9,25 +9,24 @@
   import PersonName from '#client/game/room/PersonName.svelte';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
   import TickBox from '#client/ui/parts/TickBox.svelte';
-  import DeviceButton from '../../people/student/DeviceButton.svelte';
-  import { signOutWords } from '../../people/student/sign-out-words.ts';
+  import Later from '#client/ui/parts/Later.svelte';
 
   interface Props {
     model: ClassModel;
-    code: string;
-    /** This tab's credential is a personal link. */
-    isLink: boolean;
+    credential: Credential;
     onmarks: () => void;
     onswitch: () => void;
     onsignout: () => void;
   }
-  let { model, code, isLink, onmarks, onswitch, onsignout }: Props = $props();
+  let { model, credential, onmarks, onswitch, onsignout }: Props = $props();
 
   const uid = $props.id();
 
+  const { code } = $derived(credential);
   const view = $derived(model.view?.role === 'student' && model.trouble === null ? model.view : null);
 
   let asksDeletion = $state(false);
+  let isSettingPin = $state(false);
 
   async function leave(): Promise<void> {
     if ((await model.study(asksDeletion ? { type: 'leave' } : { type: 'leave', keep: true })) !== null) return;
@@ -62,20 +61,31 @@
         </p>
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={onmarks}>{m.own_term()}</button>
-      <DeviceButton kind="add" />
-      {#if view.provisional}<DeviceButton kind="unknown" />{/if}
+      <button class="button" aria-haspopup="dialog" onclick={() => (isSettingPin = true)}>
+        {view.hasPin ? m.pin_set_new() : m.pin_set()}
+      </button>
       <button class="button" onclick={onswitch}>{m.door_switch()}</button>
       <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={signOut}>{m.class_sign_out()}</SureButton>
-      <p class="quiet small" id={uid}>{signOutWords(isLink)}</p>
+      <p class="quiet small" id={uid}>
+        {(view.hasPin ?? view.verified) ? m.sign_out_words() : m.sign_out_without_pin()}
+      </p>
       <div class="stack-1 ruled">
         <p class="quiet small" id="{uid}-leave">{m.class_leave_words()}</p>
-        {#if !view.provisional}<TickBox class="small" label={m.class_leave_delete()} bind:checked={asksDeletion} />{/if}
+        <TickBox class="small" label={m.class_leave_delete()} bind:checked={asksDeletion} />
         <SureButton sure={m.class_leave_sure()} describedby="{uid}-leave" onsure={() => void leave()}>
           {m.class_leave()}
         </SureButton>
       </div>
     </div>
   </div>
+  {#if isSettingPin}
+    {const { name, hasPin } = $derived(view)}
+    <Later quiet part={() => import('../../people/student/PinDialog.svelte')}>
+      {#snippet children(PinDialog)}
+        <PinDialog {credential} name={name ?? ''} isFirst={!hasPin} onclose={() => (isSettingPin = false)} />
+      {/snippet}
+    </Later>
+  {/if}
 {/if}
 
 <style>

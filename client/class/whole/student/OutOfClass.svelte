@@ -8,7 +8,6 @@
   import Later from '#client/ui/parts/Later.svelte';
   import PersonName from '#client/game/room/PersonName.svelte';
   import { isTodaysSitting } from '../../base/dates.ts';
-  import DeviceButton from '../../people/student/DeviceButton.svelte';
   import HomeworkList from '../../homework/student/HomeworkList.svelte';
 
   let { view, onattend, onmarks }: { view: StudentView; onattend: () => void; onmarks: () => void } = $props();
@@ -34,10 +33,7 @@
     </p>
   </div>
   {#if !view.recess && view.lockedOut}
-    <div class="card stack-2 pad-4">
-      <p role="status">{m.device_locked_out()}</p>
-      <DeviceButton kind="unknown" />
-    </div>
+    <p class="card pad-4" role="status">{m.locked_out()}</p>
   {:else if !view.recess}
     <div class="card stack-2 pad-4">
       <p class="breaks" role="status">

@@ -5,7 +5,6 @@
   import type { ClassModel } from '../../base/class-model.svelte.ts';
   import HomeworkList from '../../homework/student/HomeworkList.svelte';
   import MeetingMarks from '../../marks/student/MeetingMarks.svelte';
-  import EarlierTry from '../../people/student/EarlierTry.svelte';
   import Quiz from '../../evidence/student/Quiz.svelte';
   import { m } from '#messages';
   import WithAnyProtocol from '#client/ui/parts/WithAnyProtocol.svelte';
@@ -78,7 +77,6 @@
   <div class="page-body narrow question-page one-column stack-3">
     <h1 class="eyebrow">{m.plan_ticket()}</h1>
     {#if screen === 'wrap-up'}<p role="status">{m.quiz_extra_time()}</p>{/if}
-    {#if view.provisional && quiz.answered === 0}<EarlierTry />{/if}
     <WithAnyProtocol of={view}>
       <Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz>
     </WithAnyProtocol>

@@ -3,23 +3,25 @@
   import { findProtocol } from '#shared/engine/game/protocol-id.ts';
   import type { ClassCard, OpenHomework } from '#shared/wire/class-view.ts';
   import type { RoomCard } from '#shared/wire/room-view.ts';
-  import { HAS_SIGN_IN } from '#client/platform/browser/base.ts';
   import { openGameCopy } from '#client/platform/browser/game-copy.ts';
+  import { Lazy } from '#client/platform/browser/lazy.svelte.ts';
   import { goToClass, goToRoom } from '#client/platform/browser/navigation.ts';
   import { m } from '#messages';
   import { recallName, formatCode, type NamedCredential } from '#client/platform/net/credentials.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import type { Reply } from '#client/platform/net/response.ts';
-  import { enterByName, JOIN_METHODS, lookUpCode } from '#client/accounts/join-requests.ts';
+  import { enterByName, JOIN_METHODS, lookUpCode, type Introduction } from '#client/accounts/join-requests.ts';
   import { JoinBackoff } from '#client/platform/net/join-backoff.svelte.ts';
   import JoinRetryNotice from '#client/ui/parts/JoinRetryNotice.svelte';
   import Page from '#client/ui/parts/Page.svelte';
-  import SignInButton from '#client/ui/parts/SignInButton.svelte';
+  import Later from '#client/ui/parts/Later.svelte';
   import TextField from '#client/ui/parts/TextField.svelte';
   import { offeredProtocols } from '#client/protocol.ts';
-  import { JoinQuestions, type JoinAnswer } from './join-questions.svelte.ts';
+  import { JoinQuestions, pinQuestionIn, type JoinAnswer, type PinQuestion } from './join-questions.svelte.ts';
   import { handOver, takeEntry } from './handed-over.ts';
   import AdmissionRequest from './AdmissionRequest.svelte';
+  import IdentifierQuestion from './IdentifierQuestion.svelte';
+  import WaysIn, { leadsWithAccount } from './WaysIn.svelte';
   import RoomNote from '#client/ui/parts/RoomNote.svelte';
   import { isSoloCode } from '#client/platform/net/solo-room-code.ts';
 
@@ -29,12 +31,12 @@
     /** Called once the code has been found. The connection is idle from then on. */
     onform?: () => void;
     onentered: () => void;
-    /** Lists a class's homework, which can be done without joining, for the name that has been typed. */
+    /** Lists a class's homework, which can be done without coming to a meeting, for the name that has been typed. */
     homework?: Snippet<[readonly OpenHomework[], string]>;
-    /** Another way in, for the name that has been typed. It is shown under the form, or as an answer with this label. */
-    instead?: Snippet<[name: string, label?: string, onskip?: () => void]>;
+    /** The homework that the visitor has come for. They then join the class without attending its meeting. */
+    assignment?: { readonly title: string; readonly heading: Snippet };
   }
-  let { code, of, onform, onentered, homework, instead }: Props = $props();
+  let { code, of, onform, onentered, homework, assignment }: Props = $props();
 
   const WORDS = {
     room: {
@@ -59,8 +61,10 @@
     },
   };
 
-  const lockedWords = HAS_SIGN_IN ? m.class_locked_sign_in : m.class_is_locked;
   const UNKNOWN: ReadonlySet<string> = new Set(['unknown-room', 'unknown-class']);
+
+  /** It loads while the name is typed. */
+  const lazyPinStep = new Lazy(() => import('./PinStep.svelte'));
 
   const protocols = offeredProtocols();
   const { credentials } = untrack(() => JOIN_METHODS[of]);
@@ -75,11 +79,12 @@
   let error = $state<(() => string) | null>(null);
   const questions = new JoinQuestions(() => name);
   const isQuestioned = $derived(questions.current !== null);
+  let pinStep = $state.raw<{ readonly said: Introduction; readonly asked: PinQuestion } | null>(null);
   const backoff = new JoinBackoff();
   onDestroy(() => backoff.close());
 
   const card: ClassCard | null = $derived(looked?.ok === true && 'class' in looked ? looked.class : null);
-  const needsSignIn = $derived(HAS_SIGN_IN && card?.locked === true);
+  const isNameSecond = $derived(card !== null && leadsWithAccount(card));
   const leadsWithHomework = $derived(card?.homework !== undefined && !card.expectsStudents);
   const isJoining = $derived(looked === null ? isPressed : backoff.busy);
   const words = $derived(WORDS[of]);
@@ -96,7 +101,8 @@
       return;
     }
     looked = reply;
-    if (reply.ok && isPressed) void enter();
+    // A press on another page's form didn't see that the class leads with an account.
+    if (reply.ok && isPressed && !(isNameSecond && carried?.isPressed)) void enter();
     isPressed = false;
   }
 
@@ -105,13 +111,25 @@
     if (name.trim() === '') error = m.join_name_missing;
     else {
       error = null;
-      const reply = await backoff.ask(() => enterByName(of, code, questions.introduce(answer)));
+      const said = { ...questions.introduce(answer), ...(assignment && { fromHome: true }) };
+      const reply = await backoff.ask(() => enterByName(of, code, said));
       if (reply === null) return;
       if (reply.ok) return onentered();
-      if (!questions.take(reply)) error = () => refusalWords(reply);
+      const asked = pinQuestionIn(reply);
+      if (asked !== null) pinStep = { said, asked };
+      if (!questions.take(reply) && asked === null) error = () => refusalWords(reply);
     }
+    if (pinStep === null) await focusField();
+  }
+
+  async function focusField(): Promise<void> {
     await tick();
     document.getElementById(questions.field)?.focus();
+  }
+
+  function rename(): void {
+    pinStep = null;
+    void focusField();
   }
 
   function submit(event: SubmitEvent): void {
@@ -134,56 +152,76 @@
     return seats === undefined ? '' : m.join_waiting({ free, seats });
   }
 
+  /** What a student can expect, unless the way in says it. */
+  function classWords({ locked, joining, rehearsal }: ClassCard): string | null {
+    if (rehearsal !== undefined && !locked) return m.rehearsal_join();
+    if (locked && assignment === undefined) return m.class_is_locked();
+    if (isNameSecond) return null;
+    if (joining === 'nobody') return m.class_link_first();
+    return assignment === undefined ? m.class_open() : null;
+  }
+
   // Somebody who was sent a replay's address wants the replay, and not a seat.
   onMount(() => void (openGameCopy() || look()));
 
   $effect(() => {
+    if (card !== null) lazyPinStep.prefetch();
     if (looked?.ok === true) untrack(() => onform?.());
   });
 </script>
 
-{#snippet useCode(onskip: () => void)}{@render instead?.(name, m.door_yes_code(), onskip)}{/snippet}
 {#snippet offer()}{#if card?.homework}{@render homework?.(card.homework, name)}{/if}{/snippet}
 
-<Page title={words.title(shown)}>
+<Page title={assignment?.title ?? words.title(shown)}>
   {#if card?.rehearsal === 'ended'}
     <RoomNote heading={m.rehearsal_ended()} words={m.refusal_rehearsal_ended()} />
+  {:else if card !== null && pinStep !== null}
+    {const step = $derived({ card, ...pinStep })}
+    <Later part={async () => ({ default: await lazyPinStep.load() })}>
+      {#snippet children(PinStep)}<PinStep {...step} {onentered} onrename={rename} />{/snippet}
+    </Later>
   {:else if looked === null || looked.ok}
     <section class="page-body narrow stack-4">
-      <!-- Read out letter by letter, not as a word. -->
-      <h1 class="heading-6" aria-label={words.title({ code: [...code].join(' ') })}>{words.title(shown)}</h1>
-      {#if looked === null}
-        <p class="heading-4 muted" role="status" data-waiting>{words.looking(shown)}</p>
-      {:else if 'room' in looked}
-        <p class="heading-4">{roomWords(looked.room)}</p>
+      {#if assignment !== undefined}
+        {@render assignment.heading()}
       {:else}
-        {const { locked, rehearsal } = $derived(looked.class)}
-        {#if looked.class.name}
+        <!-- Read out letter by letter, not as a word. -->
+        <h1 class="heading-6" aria-label={words.title({ code: [...code].join(' ') })}>{words.title(shown)}</h1>
+        {#if looked === null}
+          <p class="heading-4 muted" role="status" data-waiting>{words.looking(shown)}</p>
+        {:else if 'room' in looked}
+          <p class="heading-4">{roomWords(looked.room)}</p>
+        {:else if looked.class.name}
           <p class="heading-4 breaks"><bdi>{looked.class.name}</bdi></p>
         {/if}
-        {#if leadsWithHomework}{@render offer()}{/if}
-        {#if rehearsal !== undefined}<p class="heading-4">{m.rehearsal_join()}</p>{/if}
-        {#if locked || rehearsal === undefined}<p class="heading-4">{locked ? lockedWords() : m.class_open()}</p>{/if}
-        {#if rehearsal === undefined}<SignInButton purpose={{ kind: 'study', code }} primary={locked} />{/if}
+      {/if}
+      {#if card !== null}
+        {const expected = $derived(classWords(card))}
+        {#if leadsWithHomework && !isNameSecond}{@render offer()}{/if}
+        {#if expected !== null}<p class="heading-4">{expected}</p>{/if}
+        {#if card.rehearsal === undefined}<WaysIn {card} primary={isNameSecond} />{/if}
+        {#if isNameSecond}<p class="muted ruled">{m.way_name()}</p>{/if}
       {/if}
       <form class="slip stack-3 pad-4" novalidate aria-label={words.form()} onsubmit={submit}>
         <TextField
           id="name"
           data-early="name"
           kind="name"
+          name="username"
+          autocomplete={of === 'class' ? 'username' : 'nickname'}
           label={m.join_name()}
           bind:value={name}
           error={isQuestioned ? null : (error?.() ?? null)}
           note={isQuestioned ? 'way-back' : null}
         />
-        {#if isQuestioned}
+        {#if questions.current?.code === 'which-student'}
+          <IdentifierQuestion {questions} onanswer={(answer: JoinAnswer) => void enter(answer)} />
+        {:else if isQuestioned}
           <AdmissionRequest
-            {of}
             {code}
             {questions}
             onanswer={(answer: JoinAnswer) => void enter(answer)}
             onback={onentered}
-            instead={instead && useCode}
           />
         {/if}
         {#if backoff.again !== null}
@@ -191,14 +229,14 @@
         {:else if !isQuestioned || questions.current?.code === 'which-student'}
           <!-- Any other question has its own buttons. -->
           <button
-            class={['button main-button', { primary: !needsSignIn }]}
+            class={['button main-button', { primary: !isNameSecond }]}
             data-early="join"
             data-other-label={m.join_joining()}
             aria-disabled={isJoining}
           >
             {isJoining ? m.join_joining() : words.button()}
           </button>
-          {#if !needsSignIn}<p class="quiet small">{words.then()}</p>{/if}
+          {#if !isNameSecond}<p class="quiet small">{words.then()}</p>{/if}
         {/if}
       </form>
       {#each looked === null ? [] : earlier as credential (credential.token)}
@@ -208,8 +246,7 @@
           </button>
         {/if}
       {/each}
-      {#if looked !== null && card?.rehearsal === undefined && !isQuestioned}{@render instead?.(name)}{/if}
-      {#if !leadsWithHomework}{@render offer()}{/if}
+      {#if !leadsWithHomework || isNameSecond}{@render offer()}{/if}
     </section>
   {:else if looked.code === 'unknown-room' && isSoloCode(code)}
     <RoomNote heading={m.alone_elsewhere()} words={m.alone_elsewhere_words()} />

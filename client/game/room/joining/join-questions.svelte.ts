@@ -4,6 +4,14 @@ import type { Failure } from '#client/platform/net/retry-when-busy.ts';
 
 const QUESTIONS = ['which-student', 'name-taken', 'ask-host'] as const;
 
+/** A class's questions about a PIN, which have a screen of their own. */
+const PIN_QUESTIONS = ['choose-pin', 'enter-pin', 'no-pin'] as const;
+
+export type PinQuestion = (typeof PIN_QUESTIONS)[number];
+
+export const pinQuestionIn = ({ code }: Failure): PinQuestion | null =>
+  PIN_QUESTIONS.find((one) => one === code) ?? null;
+
 export type JoinAnswer = Omit<SelfIdentification, 'name'>;
 
 interface Question {
