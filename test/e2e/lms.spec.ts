@@ -1,81 +1,14 @@
 /** LTI 1.3 against a stand-in for Moodle, which is another site and shows the tool in a frame. The server has a base path. */
-import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import type { Browser, Page } from '@playwright/test';
-import { BUILT_SERVER } from '../../tools/build.ts';
-import { freePort } from '../../tools/free-port.ts';
-import { startCampus, verified } from '../support/campus.ts';
+import type { Page } from '@playwright/test';
 import { LiveInstructor } from '../support/live-class.ts';
-import { PATIENT_SERVER } from '../support/patience.ts';
-import { readyAt } from '../support/server-process.ts';
-import { person, StandInLms } from '../support/stand-in-lms.ts';
-import { expect, test as watched } from './fixtures.ts';
+import { person } from '../support/stand-in-lms.ts';
+import { expect } from './fixtures.ts';
+import { ADA, BOB, coursePage, CY, openTool, RAVI, test, TOVE } from './support/lms.ts';
 import { lookAround, LOOKS } from './support/look.ts';
 import { picture } from './support/picture.ts';
 
-const TOVE = '3';
-const RAVI = '4';
-const ADA = '11';
-const BOB = '12';
-const CY = '13';
-
-const test = watched.extend({
-  /** Whether the server has campus sign-in, and lets only staff start a class. */
-  isForStaff: [false, { option: true }],
-  site: async ({ page, tolerate, isForStaff }, use) => {
-    const PORT = String(await freePort());
-    const staff = { tove: verified('Tove Lindqvist', 'tove@staff.example.edu') };
-    const campus = isForStaff ? await startCampus(`http://127.0.0.1:${PORT}/paxos/sign-in`, staff) : null;
-    const signIn = campus && { ...campus.env, OIDC_INSTRUCTORS: '@staff.example.edu' };
-    const folder = mkdtempSync(path.join(tmpdir(), 'three-armies-lms-'));
-    const env = { ...process.env, ...PATIENT_SERVER, ...signIn, BASE: '/paxos', PORT, HOST: '127.0.0.1', DATA: folder };
-    const server = spawn(process.execPath, [BUILT_SERVER], { env });
-    const lms = await new StandInLms().start();
-    const { origin } = new URL(await readyAt(server));
-    tolerate(new RegExp(`^left the origin: ${lms.origin}/`));
-    lms.people = {
-      [TOVE]: person('Tove', 'Lindqvist', { role: 'teacher' }),
-      [RAVI]: person('Ravi', 'Naidu', { role: 'non-editing' }),
-      [ADA]: person('Ada', 'Byron', { number: '0011' }),
-      [BOB]: person('Bob', 'Lee', { number: '0012' }),
-    };
-    const command = [path.join(BUILT_SERVER, '../three-armies.js'), 'lms', 'invite', lms.origin, '--url', origin];
-    const [invitation] = /http\S+register\S+/.exec(execFileSync(process.execPath, command, { env, encoding: 'utf8' }));
-    await page.goto(lms.registrationAddress(invitation));
-    await expect(page.getByText('It is registered.')).toBeVisible();
-    await use({ lms, origin });
-    server.kill('SIGKILL');
-    lms.close();
-    campus?.close();
-    rmSync(folder, { recursive: true });
-  },
-});
-
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
 const look = (page: Page, state: string) => lookAround(page, state, LOOKS.toReversed());
-
-/** The course's page in a new browser that blocks third-party cookies, so that a frame has no storage. */
-async function coursePage(browser: Browser, lms: StandInLms, sub: string): Promise<Page> {
-  const context = await browser.newContext();
-  await context.addInitScript(() => {
-    const refuse = () => {
-      throw new DOMException('Access is denied for this document.', 'SecurityError');
-    };
-    for (const name of window.top === window ? [] : ['localStorage', 'sessionStorage'])
-      Object.defineProperty(window, name, { get: refuse });
-  });
-  const page = await context.newPage();
-  await page.goto(`${lms.origin}/course?as=${sub}`);
-  return page;
-}
-
-async function openTool(course: Page): Promise<Page> {
-  const opened = course.context().waitForEvent('page');
-  await course.frameLocator('iframe').getByRole('link', { name: 'Open in a new tab' }).click();
-  return opened;
-}
 
 test('a teacher connects a course, its people come in by its link, and the marks go back @picture @ci', async ({
   browser,

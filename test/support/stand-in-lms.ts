@@ -47,6 +47,8 @@ export class StandInLms {
   /** Every request, as its method and path. */
   readonly requests: string[] = [];
   pageSize = PAGE_SIZE;
+  /** Further claims of every launch. */
+  claims = {};
   /** Runs before every request, as middleware. */
   interfere = (_request, _response, next) => next();
   readonly clientId = 'client-1';
@@ -119,6 +121,7 @@ export class StandInLms {
       [CLAIM.context]: { id: '2', label: 'DS', title: 'Distributed Systems' },
       [CLAIM.members]: { context_memberships_url: `${this.origin}/members` },
       [CLAIM.grades]: { lineitems: `${this.origin}/lineitems?type_id=1` },
+      ...this.claims,
       ...changes,
     };
     return new SignJWT(claims).setProtectedHeader({ alg: 'RS256', kid: 'lms' }).sign(key);
@@ -149,6 +152,12 @@ export class StandInLms {
     app.get('/course', ({ query }, response) =>
       response.send(
         `<title>Course</title><link rel="icon" href="data:,"><iframe title="Tool" width="100%" height="500" src="/launch?as=${query.as}"></iframe>`,
+      ),
+    );
+    // An activity's own address leads through the login to its course's page.
+    app.get('/mod/lti/view.php', (_, response) =>
+      response.send(
+        '<link rel="icon" href="data:,"><form action="/course"><input name="as" aria-label="Username"><button>Log in</button></form>',
       ),
     );
     app.get('/launch', ({ query }, response) => {
