@@ -109,7 +109,7 @@ function seatsAt(assignment: Assignment, lesson: string | undefined): readonly L
 }
 
 /**
- * Picks the attempt to evict from a full assignment. Candidates are unfinished, or their player did nothing. The one
+ * Picks the attempt to evict from a full assignment. Candidates have ended without a move, so they are nobody's try. The one
  * whose room has been empty longest is picked. `leftFor`: how long a room has been empty.
  */
 export function attemptToEvict(
@@ -120,8 +120,7 @@ export function attemptToEvict(
   let spare: Attempt | null = null;
   let longest = 0;
   for (const attempt of attemptsAt(state, assignment)) {
-    const { session, result, room } = attempt;
-    const left = session !== null && (result === null || result.acted === false) ? leftFor(room) : 0;
+    const left = attempt.result?.acted === false ? leftFor(attempt.room) : 0;
     if (left > longest) {
       spare = attempt;
       longest = left;
