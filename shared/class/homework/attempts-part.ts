@@ -93,10 +93,11 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
         tokens: [],
         solved: [],
       };
-      const sheet = state.worksheets.get(assignment)?.get(person) ?? blank;
+      const sheet: Worksheet = state.worksheets.get(assignment)?.get(person) ?? blank;
       const tokens = [...sheet.tokens, token ?? []].flat().slice(-MAX_TOKENS);
+      const devices = token && device && { devices: { ...sheet.devices, [token]: device } };
       return {
-        ...withSheet(state, { ...(device && { device }), ...sheet, tokens }),
+        ...withSheet(state, { ...sheet, tokens, ...devices }),
         earlierWork: evolveEarlierWork(state, event),
       };
     },

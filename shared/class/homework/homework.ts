@@ -188,7 +188,7 @@ export interface AttemptStart extends WorkTerms {
   readonly lesson?: string | undefined;
 }
 
-export interface Worksheet extends EarlierStart {
+export interface Worksheet extends Pick<EarlierStart, 'by'> {
   readonly assignment: number;
   readonly person: Person;
   /** When it was begun, in milliseconds since 1970. */
@@ -197,6 +197,8 @@ export interface Worksheet extends EarlierStart {
   readonly concepts?: readonly Concept[] | undefined;
   /** The hashes of the tokens that earlier releases issued for it. */
   readonly tokens: readonly string[];
+  /** The device that each token was issued to. Releases before 0.11.0 knew no devices. */
+  readonly devices?: Readonly<Record<string, string>>;
   /** `from`: the people whose runs were carried over, each with the number of their answers then. */
   readonly carried?: CarriedRuns & { readonly from: Readonly<Record<Person, number>> };
   /** The ids of the puzzles, lessons and workshop tasks that the server has passed. */

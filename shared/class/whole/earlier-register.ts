@@ -43,14 +43,14 @@ function withoutOrphans({ portfolio }: ClassState, register: Register, nameOf: N
 function workTokensIn({ attempts, worksheets, portfolio }: ClassState): readonly (WorkToken & { person: string })[] {
   const ofSheets = [...worksheets.values()]
     .flatMap((sheets) => [...sheets.values()])
-    .filter(({ assignment, person }) => !workIn(portfolio, { assignment }).get(person)?.shelved)
-    .flatMap(({ person, device, tokens }) => tokens.map((token) => ({ person, token, device })));
+    .filter(({ assignment, person }) => !workIn(portfolio, { assignment }).get(person)?.activities['homework end'])
+    .flatMap(({ person, tokens, devices }) => tokens.map((token) => ({ person, token, device: devices?.[token] })));
   const ofAttempts = [...attempts.values()]
     .filter(({ token }) => !token.startsWith('revoked '))
-    .map(({ assignment, person, token, device }) => ({
-      person,
-      token,
-      device: device ?? worksheets.get(assignment)?.get(person)?.device,
-    }));
+    .map(({ assignment, person, token, device }) => {
+      // A worksheet's lesson was begun with one of the worksheet's tokens.
+      const [only, ...others] = new Set(Object.values(worksheets.get(assignment)?.get(person)?.devices ?? {}));
+      return { person, token, device: device ?? (others.length === 0 ? only : undefined) };
+    });
   return [...ofSheets, ...ofAttempts];
 }
