@@ -61,7 +61,7 @@ const apartFrom = (register: Register): 'roster' | 'namesakes' =>
   rosterOf(register).length > 0 ? 'roster' : 'namesakes';
 
 export function withKeptApart(register: Register, { parts: [own] }: StudentRecord): Register {
-  return withFields(register, [own], { keptApart: apartFrom(register), apart: true });
+  return withFields(register, [own], { keptApart: apartFrom(register) });
 }
 
 function columnsOf(state: MarksState, { pseudonyms, uploaded }: StudentRecord): readonly ColumnId[] {
