@@ -28,7 +28,12 @@ export const attemptsPart: HomeworkPart<AttemptsDeclaration> = {
       if (reason !== null) return refuse(reason);
       const { assignment, person, token, room, role, at, lesson } = command;
       const attempted = { type: 'attempted', assignment, person, token, room, role, at } as const;
-      return done(...backInTime(state, assignment, person), { ...attempted, ...(lesson && { lesson }) });
+      const isFirst = lesson === undefined && !hasBegun(state, assignment, person);
+      return done(
+        ...backInTime(state, assignment, person),
+        ...(isFirst ? [{ type: 'try-begun', scope: { assignment }, who: person, at } as const] : []),
+        { ...attempted, ...(lesson && { lesson }) },
+      );
     },
     score(state, { room, result }, { protocols }) {
       const attempt = state.attempts.get(room);

@@ -14,7 +14,8 @@ import { worksheetScore } from './worksheet-score.ts';
 import type { HomeworkState } from './types.ts';
 import type { Scope } from '../base/activities.ts';
 import { participationOf } from '../evidence/work-marks.ts';
-import { countedTry } from '../evidence/counted-try.ts';
+import { countedTry, startOfTry } from '../evidence/counted-try.ts';
+import { lastAttempt } from './attempts.ts';
 
 export interface CountedHomework {
   /** In this state, `who` has all the student's work that counts. It is the given state if nothing had to be added or left out. */
@@ -30,7 +31,9 @@ export function workInTime(stored: HomeworkState, assignment: number, record: St
     const overdue = overdueFor(now, assignment, record, person);
     return overdue ? withoutOverdueWork(now, assignment, person, overdue) : now;
   }, stored);
-  const begun = record.pseudonyms.filter((who) => hasMarksIn(state, { assignment }, who));
+  const begun = record.pseudonyms.filter(
+    (who) => hasMarksIn(state, { assignment }, who) || isInLesson(state, assignment, who),
+  );
   const ignored = begun.length < 2 ? [] : ignoredEarlier(state, assignment, record, begun);
   return { state, people: begun.filter((who) => !ignored.includes(who)) };
 }
@@ -54,7 +57,8 @@ export function countedHomework(
   const who = leadingPerson(protocols, state, assignment, record, people);
   const workOf = (person: Person): Work => workIn(state.portfolio, { assignment }).get(person) ?? NO_WORK;
   const hasFinished = (person: Person): boolean => workOf(person).activities['homework end'] === true;
-  if (who === undefined) return { state, who, isFinished: false };
+  if (who === undefined || !people.some((person) => hasMarksIn(state, { assignment }, person)))
+    return { state, who: undefined, isFinished: false };
   const terms = assignmentIn(state, assignment);
   const task = terms && 'task' in terms ? terms.task : null;
   const sheets = people.flatMap((person) => state.worksheets.get(assignment)?.get(person) ?? []);
@@ -149,10 +153,17 @@ export function hasMarksIn(state: HomeworkState, scope: Scope, who: string): boo
   return hasSheet || workIn(state.portfolio, scope).has(who);
 }
 
-/** Whether the pseudonym has answered anything in homework that has one try. */
+/** A lesson is marked only when it ends, but it is a try from its start. Otherwise one that is going badly could be left for another. */
+function isInLesson(state: HomeworkState, assignment: number, who: Person): boolean {
+  return startOfTry(state, { assignment }, who) !== undefined && lastAttempt(state, assignment, who)?.result === null;
+}
+
+/** Whether the pseudonym has answered anything in homework that has one try, or has begun its lesson. */
 export function hasHomeworkTry(state: HomeworkState, assignment: number, who: Person): boolean {
   const { evidence, shelved } = workIn(state.portfolio, { assignment }).get(who) ?? NO_WORK;
-  return (evidence.length > 0 || shelved !== undefined) && hasOneTry(state, assignment);
+  return (
+    (evidence.length > 0 || shelved !== undefined || isInLesson(state, assignment, who)) && hasOneTry(state, assignment)
+  );
 }
 
 export function hasOneTry(state: HomeworkState, number: number): boolean {

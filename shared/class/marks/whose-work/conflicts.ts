@@ -9,12 +9,12 @@ import { assignmentIn } from '../../homework/assignments.ts';
 import { lastMeeting, sittingsOf, ticketSittings } from '../../meetings/sittings.ts';
 import { withRecords, type NameOf, type Register, type StudentRecord } from '../../people/records/records.ts';
 import type { Conflict, ConflictEntry } from '../gradebook.ts';
-import { countedHomework, workInTime } from '../../homework/counted-homework.ts';
+import { workInTime } from '../../homework/counted-homework.ts';
 import { countedVisit, visitsOf } from './meeting-work.ts';
 import { studentMarksIn } from '../scope-marks.ts';
 import { worksheetScore } from '../../homework/worksheet-score.ts';
 import type { HeldSitting } from '../meeting-column.ts';
-import { inOrderOfTries, settlementOf, startOfTry } from '../../evidence/counted-try.ts';
+import { countedTry, inOrderOfTries, settlementOf, startOfTry } from '../../evidence/counted-try.ts';
 import { hasTry, ticketAnswersIn } from './begun-tries.ts';
 import type { MarksState } from '../types.ts';
 
@@ -49,7 +49,7 @@ const CONFLICTS = memo<readonly CellInConflict[]>();
 export function conflictsOf(state: MarksState, record: StudentRecord): readonly CellInConflict[] {
   const kinds = record.pseudonyms.map((who) => who[0]);
   if (new Set(kinds).size === kinds.length && !record.parts.some(({ settled }) => settled)) return [];
-  return CONFLICTS([record, state.tries, state.overdue, state.term, state.assignments], () =>
+  return CONFLICTS([record, state.tries, state.unscored, state.overdue, state.term, state.assignments], () =>
     gradebookScopes(state).flatMap((scope) => conflictIn(state, scope, record) ?? []),
   );
 }
@@ -97,10 +97,7 @@ export function conflictView(
   nameOf: NameOf,
 ): Conflict {
   const own = sittings.filter(({ meeting }) => 'meeting' in scope && meeting === scope.meeting);
-  const { who: counted } =
-    ('meeting' in scope
-      ? countedVisit(state, own, record)
-      : countedHomework(protocols, state, scope.assignment, record)) ?? {};
+  const counted = 'meeting' in scope ? countedVisit(state, own, record)?.who : countedTry(state, scope, record, tries);
   const shown = inOrderOfTries(state, scope, entries).map((who): ConflictEntry => {
     const start = startOfTry(state, scope, who);
     return {
