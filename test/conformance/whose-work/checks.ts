@@ -1,150 +1,181 @@
 /**
- * What is checked after every step: that the gradebook agrees with the model, and that these statements hold.
+ * What is checked after every step. With the model, this shows that:
  *
- * 1. An honest student's marks are the same on whichever devices she works.
- * 2. Nobody else can lower a mark that she has earned on a known device.
- * 3. No second try counts without a flag.
- * 4. Nothing that happens to one student changes another's cell.
- * 5. Nobody gets 0 for work that wasn't assigned to them, or was lost to an outage.
- * 6. A refused request changes nothing. `ClassServer.attempt` checks this one, around each request.
+ * 1. All of a student's browsers show the same work and marks as the gradebook, apart from what is sealed or needs verifying.
+ * 2. Signing in elsewhere restarts no seat, answer, lesson or run of right answers.
+ * 3. Nobody reads or changes anything of hers without her PIN, link, account or browser, or the instructor.
+ * 4. No mark is sent or exported while the list concerns its column.
+ * 5. A second try never counts, unless an instructor chooses it.
+ * 6. An honest student needs the instructor only if she has lost every way in, or somebody has taken her name or her browser.
  */
-import { isDeepStrictEqual as same } from 'node:util';
-import { cellOf, type Gradebook } from '#shared/class/marks/gradebook.ts';
-import { SHORTEST_OUTAGE, termAfter, WEEK, type Fact, type Term, type Timed, type Work } from './history.ts';
-import { isFlagged, itemsFor, marksIn, triesIn, workIn, type Marks } from './model.ts';
-import { HONEST, TWIN, type Step } from './random-term.ts';
+import { expect } from 'vitest';
+import { averageOf, cellOf, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
+import { accepted } from '../../support/term-class.ts';
+import { ANA, TYPING_ERROR } from './material.ts';
+import type { Column, Student } from './model.ts';
+import { numberOf, type Term } from './term.ts';
 
-export interface Cell {
-  readonly name: string;
-  readonly column: string;
-  readonly marks: Marks;
-  readonly isFlagged: boolean;
+/** A cell as a page shows it. Undefined if the gradebook has no such column. */
+function shown(book: Gradebook, row: GradebookRow, { id }: Column) {
+  const index = book.columns.findIndex((column) => column.id === id);
+  if (index === -1) return undefined;
+  const [first, second] = ['understanding', 'participation'].map((mark) => cellOf(book, row, index, mark));
+  const [understanding, participation] = [first, second].map(({ grade, computed }) => grade ?? computed ?? 0);
+  return {
+    understanding,
+    participation,
+    counts: first.grade !== null,
+    state: first.state,
+    note: first.adjustment.note,
+  };
 }
 
-/** The class before and after a step. */
-export interface Moment {
-  readonly step: Step;
-  readonly now: number;
-  readonly facts: readonly Timed<Fact>[];
-  readonly earlierFacts: readonly Timed<Fact>[];
-  readonly term: Term;
-  readonly names: readonly string[];
-  readonly before: readonly Cell[];
-  readonly cells: readonly Cell[];
-}
+const idsOf = (columns: readonly { id: string }[]): string[] => columns.map(({ id }) => id).toSorted();
 
-export function cellsOf(book: Gradebook): Cell[] {
-  return book.rows.flatMap((row) =>
-    book.columns.map(({ id }, i) => {
-      const hasBegun = cellOf(book, row, i, 'participation').computed > 0;
-      const [understanding, participation] = ['understanding', 'participation'].map((mark) => {
-        const { state, grade, computed } = cellOf(book, row, i, mark);
-        return state === 'pending' && hasBegun ? computed : grade;
-      });
-      const { state } = cellOf(book, row, i, 'understanding');
-      // Homework that was only opened is a marked 0, which the model doesn't tell from a missing one.
-      const marks = { state: state === 'marked' && !hasBegun ? 'missing' : state, understanding, participation };
-      return { name: row.name, column: id, marks, isFlagged: row.conflicts?.[id]?.flagged === true };
-    }),
-  );
-}
-
-const show = ({ state, understanding, participation }: Marks): string => `${state} ${understanding}/${participation}`;
-const cellIn = (cells: readonly Cell[], name: string, column: string): Cell | undefined =>
-  cells.find((cell) => cell.name === name && cell.column === column);
-
-/** A meeting's marks are final only once it has ended for every section. */
-const hasMarks = (term: Term, column: string): boolean =>
-  term.homework.has(column) || term.meetings.get(column)?.isOver === true;
-
-function agreesWithModel({ term, now }: Moment, cell: Cell): string | undefined {
-  const { name, column } = cell;
-  if (!hasMarks(term, column)) return;
-  const expected = marksIn(term, name, column, now);
-  if (!same(cell.marks, expected)) return `The model has ${show(expected)}`;
-  if (cell.isFlagged !== isFlagged(term, name, column)) return `The model has ${cell.isFlagged ? 'no' : 'a'} flag`;
-}
-
-function devicesDontMatter({ term, cells }: Moment, { name, column, marks }: Cell): string | undefined {
-  if (name !== HONEST || !hasMarks(term, column)) return;
-  const twins = cellIn(cells, TWIN, column).marks;
-  // If she came to two sittings, statement 2 may keep her participation higher, since she could be an impostor in one.
-  const cameTwice = new Set(workIn(term, name, column).map(({ section }) => section)).size > 1;
-  const participation = cameTwice ? Math.min(marks.participation, twins.participation) : marks.participation;
-  if (!same({ ...marks, participation }, twins)) return `Statement 1: her twin has ${show(twins)}`;
-}
-
-function nobodyLowersAMark({ term, now }: Moment, { name, column, marks }: Cell): string | undefined {
-  const isHers = ({ trust, doubt, isMoved }: Work): boolean => trust !== 'unknown' && doubt === undefined && !isMoved;
-  const work = workIn(term, name, column);
-  const hers = work.filter(isHers);
-  // A device whose trust has changed in between is neither hers nor somebody else's.
-  const isMixed = work.some((one) => !isHers(one) && hers.some(({ who }) => who === one.who));
-  const isChosen = term.students.get(name).settled.get(column)?.counts !== undefined;
-  if (hers.length === 0 || isMixed || isChosen || !hasMarks(term, column)) return;
-  const earned = marksIn(term, name, column, now, hers);
-  if (marks.understanding < earned.understanding || marks.participation < earned.participation) {
-    return `Statement 2: her known devices have earned ${show(earned)}`;
+function checkRow({ model, meeting }: Term, student: Student, book: Gradebook, row: GradebookRow): void {
+  expect(row.verified === true, `whether ${row.name} is verified`).toBe(student.keys.isVerified);
+  expect(row.key !== undefined, `whether ${row.name} is on the roster`).toBe(student.isListed);
+  for (const column of model.columns.filter((one) => one !== meeting)) {
+    const cell = shown(book, row, column);
+    const where = `${row.name} in ${column.id}`;
+    expect(cell, where).toMatchObject(model.marksOf(student, column));
+    expect(new Set(cell.note?.match(/Note \d+\./g)), where).toEqual(new Set(student.entryIn(column).notes));
   }
 }
 
-function secondTriesAreFlagged({ term, facts }: Moment, cell: Cell): string | undefined {
-  const { name, column } = cell;
-  const tried = new Set(triesIn(term, workIn(term, name, column)).map(([{ who }]) => who));
-  const looks = facts.filter((fact) => fact.type === 'settled' && fact.column === column);
-  const wasSeen = looks.some(({ seen }) => tried.isSubsetOf(new Set(seen)));
-  if (tried.size > 1 && !wasSeen && !cell.isFlagged) return 'Statement 3: it has two tries, and no flag';
-}
-
-/** These happen to the whole class. */
-const FOR_EVERYONE = new Set(['advance', 'assign', 'reschedule', 'pass', 'outage']);
-
-function studentsAreIndependent(moment: Moment, { name, column, marks }: Cell): string | undefined {
-  const { step, facts, earlierFacts, term, before } = moment;
-  const news = facts.slice(earlierFacts.length);
-  const owners = [term, termAfter(earlierFacts)].map(({ devices }) => devices.get(step.device)?.student);
-  const named = news.flatMap((fact) => [fact.student, fact.from, fact.into, ...Object.keys(fact.sections ?? {})]);
-  const concerned = [...owners, ...named, ...(step.type === 'twins' ? [TWIN] : [])];
-  if (FOR_EVERYONE.has(step.type) || concerned.some((one) => term.ownerOf(one) === name)) return;
-  const old = cellIn(before, name, column)?.marks ?? marks;
-  if (!same(marks, old) && hasMarks(term, column))
-    return `Statement 4: it was ${show(old)} before another student's step`;
-}
-
-function noUndeservedZero({ term, facts, now }: Moment, { name, column, marks }: Cell): string | undefined {
-  if (marks.state !== 'missing') return;
-  const student = term.students.get(name);
-  const homework = term.homework.get(column);
-  if (homework === undefined) {
-    const ended = facts.findLast((fact) => fact.type === 'met' && fact.column === column)?.at ?? now;
-    return student.since > ended ? 'Statement 5: the meeting ended before the student joined' : undefined;
+async function checkList({ server, model, records }: Term, book: Gradebook): Promise<void> {
+  const { students, cells } = await server.request('unclear');
+  const expected = model.list.map((one) => [
+    records.get(one),
+    idsOf(model.columns.filter((column) => one.hasMarkedWork(column))),
+  ]);
+  const listed = students.map(({ record, columns }) => [record, columns.toSorted()]);
+  expect(Object.fromEntries(listed), 'the list').toEqual(Object.fromEntries(expected));
+  expect(cells, 'the cells whose try is not chosen').toEqual([]);
+  const held = model.columns.filter((column) => model.isHeld(column));
+  expect(idsOf(book.columns.filter(({ unclear }) => unclear)), 'the columns that it holds').toEqual(idsOf(held));
+  for (const student of model.list) {
+    const name = student.name === TYPING_ERROR ? ANA : student.name;
+    const likely = model.students.find((one) => one.isListed && one.name === name);
+    const { fits } = students.find(({ record }) => record === records.get(student));
+    if (likely)
+      expect(
+        fits.map(({ record }) => record),
+        `whom ${student.name} fits`,
+      ).toContain(records.get(likely));
   }
-  if (itemsFor(term, name, homework).length === 0) return 'Statement 5: the homework is for others';
-  if (homework.closedAt !== undefined) return;
-  const set = facts.findLast((fact) => ['assigned', 'rescheduled'].includes(fact.type) && fact.column === column);
-  const outages = facts.filter(({ type, at }) => type === 'outage' && at > set.at).map(({ from, at }) => at - from);
-  const lost = outages.filter((length) => length >= SHORTEST_OUTAGE).reduce((sum, length) => sum + length, 0);
-  if (now - set.at - lost < Math.min(set.until - set.at, WEEK)) return 'Statement 5: the time was lost to an outage';
 }
 
-const CHECKS = [
-  agreesWithModel,
-  devicesDontMatter,
-  nobodyLowersAMark,
-  secondTriesAreFlagged,
-  studentsAreIndependent,
-  noUndeservedZero,
-];
+function checkQuiz(quiz, student: Student, column: Column, where: string): void {
+  if (column.kind !== 'mastery')
+    return expect(quiz?.answered ?? 0, where).toBe(student.tryIn(column)?.answers.length ?? 0);
+  for (const concept of ['promising', 'accepting'])
+    expect(quiz?.mastery.runs[concept] ?? 0, `${where}, ${concept}`).toBe(student.runOf(column, concept));
+}
 
-export function faultsAt(seen: Omit<Moment, 'term'>): string[] {
-  const moment = { ...seen, term: termAfter(seen.facts) };
-  const { term, names, cells } = moment;
-  const expected = [...term.students.keys()].filter((name) => term.ownerOf(name) === name);
-  if (!same(names.toSorted(), expected.toSorted())) {
-    return [`The gradebook has ${names.join(', ')}, and the model has ${expected.join(', ')}`];
+/** Returns all that the browser shows of her seat and her work. */
+async function checkBrowser(term: Term, token: string, student: Student, book: Gradebook, row: GradebookRow) {
+  const { model, server } = term;
+  const where = `browser ${term.tokens.indexOf(token)} of ${row.name}`;
+  const line = server.connect();
+  const { class: view } = accepted(await term.ask('enterClass', token, { attended: 0 }, line));
+  const { gradebook: own } = accepted(await line.ask('ownTerm', {}));
+  const { isVerified, pin } = student.keys;
+  expect([own.rows.map(({ record }) => record), view.verified === true, view.hasPin === true], where).toEqual([
+    [row.record],
+    isVerified,
+    pin !== undefined,
+  ]);
+
+  for (const column of model.columns) {
+    const [hers, cell] = [shown(own, own.rows[0], column), shown(book, row, column)];
+    const there = `${where} in ${column.id}`;
+    if (column.kind === 'upload' && !isVerified) expect(hers?.understanding ?? 0, there).toBe(0);
+    else if (!model.isSealed(column))
+      expect(hers, there).toEqual(isVerified ? cell : cell && { ...cell, note: undefined });
+    else if (student.entryIn(column).mark === undefined) expect(hers.understanding, `${there}, sealed`).toBe(0);
   }
-  return cells.flatMap((cell) => {
-    const faults = CHECKS.map((check) => check(moment, cell)).filter((fault) => fault !== undefined);
-    return faults.map((fault) => `${cell.name} has ${show(cell.marks)} in ${cell.column}. ${fault}`);
+  const hasHidden = !isVerified && model.columns.some(({ kind }) => kind === 'upload');
+  expect(own.partial === true, `whether ${where} withholds the average`).toBe(hasHidden);
+  if (!hasHidden && !model.columns.some((column) => model.isSealed(column)))
+    expect(averageOf(own, own.rows[0], 'understanding'), `the average in ${where}`).toBe(
+      averageOf(book, row, 'understanding'),
+    );
+
+  if (term.activity === 'ticket') {
+    checkQuiz(view.quiz, student, term.meeting, `the ticket in ${where}`);
+    if (student.progressIn(term.meeting) === term.meeting.size)
+      expect(view.marks.understanding, `its mark in ${where}`).toBe(student.understandingIn(term.meeting));
+  }
+  if (view.place !== null) {
+    term.rooms.add(view.place.room);
+    accepted(await line.ask('enter', { code: view.place.room, token, session: null, have: 0, log: false }));
+  }
+  const homework = await Array.fromAsync(term.homework, async (column) => {
+    const assignment = numberOf(column);
+    const there = `${where} in ${column.id}`;
+    const { assignment: card } = accepted(await line.ask('assignment', { code: server.code, assignment, as: token }));
+    expect(card.open, `whether it is open to ${there}`).toBe(server.now < student.entryIn(column).until);
+    const { room, isOver } = student.tryIn(column)?.attempt ?? {};
+    if (column.kind === 'lesson') return void expect(card.attempt, there).toEqual(room && { room, isOver });
+    const { worksheet } = await term.ask('worksheet', token, { assignment }, line);
+    checkQuiz(worksheet?.quiz, student, column, there);
+    return worksheet?.quiz?.current;
   });
+  return {
+    marks: view.marks,
+    place: view.place,
+    ticket: view.quiz?.current,
+    vote: view.discussion,
+    warmUp: view.warmUp,
+    homework,
+  };
+}
+
+/** Whatever these requests changed would show in the next check. */
+async function checkSignedOut(term: Term, token: string): Promise<void> {
+  const { server } = term;
+  const line = server.connect();
+  const requests = [
+    ['enterClass', {}],
+    ['setPin', { pin: '906142' }],
+    ...[...term.rooms].slice(-4).map((code) => ['enter', { code, session: null, have: 0 }]),
+    ...term.homework.map((column) => [
+      column.kind === 'lesson' ? 'attempt' : 'worksheet',
+      { assignment: numberOf(column), ...(column.kind === 'lesson' ? { role: 'P1' } : { command: { type: 'pose' } }) },
+    ]),
+  ];
+  for (const [name, payload] of requests) {
+    const { code } = await term.ask(name, token, payload, line);
+    expect(code, `${name} from browser ${term.tokens.indexOf(token)}, which is signed out`).toBe('bad-token');
+  }
+}
+
+/** Returns, for each student who has a browser, what her browsers show. */
+export async function check(term: Term): Promise<Map<Student, object>> {
+  const { model, records } = term;
+  const book = await term.matchRows();
+  const rowOf = (student: Student): GradebookRow => book.rows.find(({ record }) => record === records.get(student));
+  expect(book.rows.map(({ record }) => record).toSorted(), 'the rows').toEqual(
+    model.students.map((one) => records.get(one)).toSorted(),
+  );
+  for (const student of model.students) checkRow(term, student, book, rowOf(student));
+  await checkList(term, book);
+
+  const views = new Map<Student, object>();
+  for (const token of term.tokens) {
+    const student = model.studentAt(token);
+    if (student === undefined) await checkSignedOut(term, token);
+    else {
+      const view = await checkBrowser(term, token, student, book, rowOf(student));
+      expect(view, `what the browsers of ${student.name} show`).toEqual(views.getOrInsert(student, view));
+    }
+  }
+  for (const secret of term.links.difference(
+    new Set(model.students.flatMap(({ parts }) => parts).map(({ link }) => link)),
+  )) {
+    const { code } = await term.ask('signIn', term.tokens[0], { by: { kind: 'link', secret }, preview: true });
+    expect(code, 'a link that has been replaced or merged away').toBe('bad-personal-link');
+  }
+  return views;
 }

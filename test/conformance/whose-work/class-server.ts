@@ -1,5 +1,4 @@
 /** A class on the server's real handlers, in simulated time. */
-import { isDeepStrictEqual } from 'node:util';
 import { InProcessServer, type Line } from '../../../tools/bench/support/in-process-server.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { mortalStore } from '../../support/mortal-store.ts';
@@ -7,16 +6,7 @@ import { accepted } from '../../support/term-class.ts';
 
 const HEARTBEAT_MS = 2000;
 
-/** Ends a step that the server has refused, or that has nothing to act on. */
-export class StepEnded extends Error {}
-
-export function skip(): never {
-  throw new StepEnded();
-}
-
 export class ClassServer {
-  /** What has gone wrong in a request itself, such as a refusal that changed something. */
-  readonly faults: string[] = [];
   code = '';
   readonly #token = newToken();
   readonly store = mortalStore(() => this.now);
@@ -71,19 +61,6 @@ export class ClassServer {
     return (await this.request('gradebook')).gradebook;
   }
 
-  /** Sends a request that may be refused. It must then have changed nothing, and the step ends. */
-  async attempt(line: Line, name: string, payload: object) {
-    const snapshot = async () => [await this.book(), await this.request('records')];
-    const before = await snapshot();
-    const answer = await line.ask(name, payload);
-    if (answer.ok) return answer;
-    if (answer.code === 'bad-request') this.faults.push(`${name} is malformed: ${JSON.stringify(payload)}`);
-    if (!isDeepStrictEqual(await snapshot(), before)) {
-      this.faults.push(`Statement 6: ${name} was refused with ${answer.code}, but changed the class`);
-    }
-    return skip();
-  }
-
   /** A short time passes, in which every timer rings. */
   async wait(time: number): Promise<void> {
     this.#server.clock.advance(time);
@@ -97,8 +74,9 @@ export class ClassServer {
     await this.wait(HEARTBEAT_MS);
   }
 
-  async restartAfter(pause: number): Promise<void> {
-    await this.#server.restart(pause);
+  async restart(): Promise<void> {
+    this.hangUp();
+    await this.#server.restart();
     await this.#server.settle();
   }
 

@@ -1,18 +1,23 @@
-/** The agenda and the homework of a random term. */
+/** The people, the agenda and the homework of a random term. */
 import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
-import type { HomeworkKind } from './history.ts';
 import { IN_A_ROW } from './model.ts';
 
-export const CONCEPTS = ['promising', 'accepting'];
+/** She comes to every meeting and does nothing, because an activity in an empty room doesn't count. */
+export const BYSTANDER = 'Zoe Quist';
+export const ANA = 'Ana Garcia';
+export const TYPING_ERROR = 'Ana Gracia';
+export const ROSTER = [ANA, 'Ben Okafor', '王小明', BYSTANDER];
+/** Cy enrols late. */
+export const COURSE = [...ROSTER, 'Cy Lindqvist'];
+export const TYPED_NAMES = [ANA, ANA, ANA, ANA, TYPING_ERROR, 'Ben Okafor', 'Xiaoming Wang', 'Cy Lindqvist'] as const;
 
-const PUZZLES = ['accept-everything', 'no-report'];
-export const SOLUTIONS = PUZZLES.map((puzzle) => ({
-  type: 'solve',
-  puzzle,
-  moves: shortestSolution(ALL_PROTOCOLS, puzzle),
-}));
+export const emailOf = (name: string): string => `student${COURSE.indexOf(name)}@example.edu`;
+
+const CONCEPTS = ['promising', 'accepting'];
+const PUZZLE = 'accept-everything';
+export const SOLUTION = { type: 'solve', puzzle: PUZZLE, moves: shortestSolution(ALL_PROTOCOLS, PUZZLE) };
 
 /** Its right option is `a`. */
 const QUESTION = { text: 'Which is right?', options: ['This', 'That'], answer: 0 };
@@ -28,21 +33,19 @@ export const LESSON = {
 
 export const AGENDA = [
   { kind: 'arrive', minutes: 3 },
-  { kind: 'warm-up', minutes: 3, puzzle: PUZZLES[0] },
+  { kind: 'warm-up', minutes: 3, puzzle: PUZZLE },
+  { kind: 'battles', minutes: 3 },
   { kind: 'vote', minutes: 3, question: QUESTION },
   { kind: 'ticket', minutes: 3 },
 ];
 
-export const ACTIVITIES = AGENDA.slice(1).map(({ kind }) => kind);
+/** The battles only give out seats, and are over too soon to count. */
+export const MEETING = { kind: 'meeting', size: 5, activities: ['warm-up', 'vote', 'ticket'] } as const;
 
-/** For each kind of homework, its items for the model, and the fields of the command that assigns it. */
-export const HOMEWORK: Record<HomeworkKind, { items: readonly string[]; fields: object }> = {
-  mastery: { items: CONCEPTS, fields: { task: { kind: 'questions', concepts: CONCEPTS, count: 4, inARow: IN_A_ROW } } },
-  'one-attempt': { items: ['1', '2', '3'], fields: { task: { kind: 'questions', concepts: CONCEPTS, count: 3 } } },
-  own: {
-    items: ['1', '2'],
-    fields: { task: { kind: 'own', questions: [QUESTION, { ...QUESTION, text: 'And now?' }] } },
-  },
-  puzzles: { items: PUZZLES, fields: { task: { kind: 'puzzles', puzzles: PUZZLES } } },
-  lesson: { items: ['1', '2', '3'], fields: { lesson: LESSON.id, own: true } },
+/** For each kind of homework, its size and the fields of the command that assigns it. */
+export const HOMEWORK = {
+  mastery: { size: 2, task: { kind: 'questions', concepts: CONCEPTS, count: 2 * IN_A_ROW, inARow: IN_A_ROW } },
+  'one-attempt': { size: 3, task: { kind: 'questions', concepts: CONCEPTS, count: 3 } },
+  sealed: { size: 2, task: { kind: 'own', sealed: true, questions: [QUESTION, { ...QUESTION, text: 'And now?' }] } },
+  lesson: { size: 3, lesson: LESSON.id, own: true },
 };
