@@ -37,6 +37,7 @@
   );
 
   let showsMarks = $state(false);
+  let isSettingPin = $state(false);
 
   const code = $derived(formatCode(credential.code));
   const trouble = $derived(model.trouble);
@@ -73,7 +74,14 @@
   seat={seated === null ? undefined : seat}
 >
   {#snippet bar()}
-    <ClassBar {model} {credential} onmarks={() => (showsMarks = true)} {onswitch} {onsignout} />
+    <ClassBar
+      {model}
+      code={credential.code}
+      onpin={() => (isSettingPin = true)}
+      onmarks={() => (showsMarks = true)}
+      {onswitch}
+      {onsignout}
+    />
     {#if seated !== null}<SoundSwitch view={seated.view} />{:else}{@render hand()}{/if}
   {/snippet}
   {#if trouble !== null}
@@ -115,5 +123,13 @@
         <OwnTerm {model} {view} />
       </Dialog>
     {/if}
+  {/if}
+  {#if isSettingPin && view?.role === 'student' && trouble === null}
+    {const { name, hasPin } = $derived(view)}
+    <Later quiet part={() => import('../class/people/student/PinDialog.svelte')}>
+      {#snippet children(PinDialog)}
+        <PinDialog {credential} name={name ?? ''} isFirst={!hasPin} onclose={() => (isSettingPin = false)} />
+      {/snippet}
+    </Later>
   {/if}
 </Page>

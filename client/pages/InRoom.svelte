@@ -5,6 +5,7 @@
   import CodeAndStatus from '../ui/parts/CodeAndStatus.svelte';
   import Later from '../ui/parts/Later.svelte';
   import { isSoloCode } from '../platform/net/solo-room-code.ts';
+  import { balancerKeyOf } from '../platform/net/balancer-key.ts';
   import { connectTo } from '../platform/net/kept-connections.ts';
   import { formatCode, roomCredentials, type Credential } from '../platform/net/credentials.ts';
   import { playableProtocols } from '../protocol.ts';
@@ -15,7 +16,7 @@
   import { refusalWords } from '../ui/words/refusals.ts';
   import Page from '../ui/parts/Page.svelte';
   import DebriefPages from './DebriefPages.svelte';
-  import { goToAssignment, queryParam, setRoomQuery } from '../platform/browser/navigation.ts';
+  import { goToAssignment, goToClass, queryParam, setRoomQuery } from '../platform/browser/navigation.ts';
   import SeatBar, { hasSeatBar } from '../game/seat/SeatBar.svelte';
   import ResumedNotice from '../game/room/notices/ResumedNotice.svelte';
   import { RoomModel, type RoomAccessError } from '../game/model/room-model.svelte.ts';
@@ -48,6 +49,16 @@
       isSoloCode(credential.code) ? m.alone_elsewhere() : m.room_not_here({ code: formatCode(credential.code) }),
       refusalWords(why),
     ];
+  }
+
+  /** Nobody joins a class's room by its code, so its student goes to where they can sign in again. */
+  function joinAnew(): void {
+    const { code } = credential;
+    const home = view?.class ?? balancerKeyOf(code);
+    const attempt = view?.attempt ?? null;
+    if (home === code) return onlost();
+    roomCredentials.drop(credential);
+    void (attempt === null ? goToClass(home) : goToAssignment(home, String(attempt)));
   }
 
   /** An attempt belongs to one person, so anybody else starts from the assignment's page. */
@@ -99,7 +110,7 @@
   {#if trouble !== null}
     {const [heading, words] = $derived(troubleWords(trouble))}
     <RoomNote {heading} {words}>
-      <button class={['button', { primary: !model.elsewhere }]} onclick={onlost}>{m.room_join_anew()}</button>
+      <button class={['button', { primary: !model.elsewhere }]} onclick={joinAnew}>{m.room_join_anew()}</button>
     </RoomNote>
   {:else if presented !== null}
     <Later part={() => import('./LeadDebrief.svelte')}>

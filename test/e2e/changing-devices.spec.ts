@@ -8,7 +8,7 @@ import { expect, NO_NETWORK, test as watched } from './fixtures.ts';
 import { attend, confirmOption, giveNameAndPin, givePin } from './support/class.ts';
 import { optionsOn, verdictOn } from './support/lesson.ts';
 import { change, LAPTOP, lookAround } from './support/look.ts';
-import { read } from './support/officer.ts';
+import { ask, read } from './support/officer.ts';
 import { Person } from './support/person.ts';
 
 const PHONE = { width: 390, height: 664 };
@@ -68,8 +68,8 @@ test('a student who changes devices in a battle keeps her seat, and what she has
   const phone = await attend(browser, instructor.code, 'Ana', { viewport: PHONE });
   await instructor.go(1);
   const seat = await phone.page.getByRole('heading', { name: /officer \d/i, level: 1 }).textContent();
-  const [, round] = /#(\d+)/.exec(await phone.stamp(/^Ask for promises/).textContent());
-  await phone.move(phone.stamp(/^Ask for promises/));
+  const [, round] = /#(\d+)/.exec(await phone.stamp(/^Ask with/).textContent());
+  await ask(phone, Number(round));
   await phone.page.context().close();
 
   const laptop = new Person(await device(`/class/${instructor.code}`), 'Ana');
@@ -120,7 +120,7 @@ test('a lesson that is begun on a phone is finished on a laptop, and the phone s
   await inspect(phone.page, 'homework-name');
   await giveNameAndPin(phone.page, 'Ana');
   await press(phone.page, 'Start attempt');
-  await phone.move(phone.stamp(/^Ask for promises/));
+  await ask(phone, 1);
   await phone.page.goto('/');
 
   const laptop = new Person(await device(address), 'Ana');

@@ -12,7 +12,7 @@ import {
 } from '#client/accounts/instructor-credentials.ts';
 import { currentKeyring, noteAccepted, noteRevoked, storeKeyring } from '#client/accounts/keyring.ts';
 import { noteVisit, recentVisits } from '#client/accounts/recent-visits.ts';
-import { classCredentials, isPersonalLink, keepPersonalLink } from '#client/accounts/student-credentials.ts';
+import { classCredentials, recallVouched, rememberVouched } from '#client/accounts/student-credentials.ts';
 
 const credential = (n: number, code = `K${String(n).padStart(5, '0')}`) => ({ code, token: `${n}-`.padEnd(32, 't') });
 const namesIn = (code: string) => classCredentials.all(code).map(({ name }) => name);
@@ -38,12 +38,12 @@ test('a keyring brings back taught and attended classes as they were listed, but
   noteLinkSaved(taught);
   classCredentials.remember(typed, 'Ana María', true);
   noteVisit('class', typed.code);
-  keepPersonalLink(linked);
+  rememberVouched(linked, 'Bo');
   purgeAndRestore();
   expect([ownClasses(), recallOwnClass(taught.code), recallOwnClass(demo.code)]).toEqual([[taught.code], taught, null]);
   expect([recallClassNote(taught.code)?.name, isLinkSaved(taught)]).toEqual(['分布式系统', true]);
   expect(classCredentials.all(typed.code)).toEqual([{ ...typed, name: 'Ana María', namesake: true }]);
-  expect(isPersonalLink(linked)).toBe(true);
+  expect(recallVouched(linked.code)).toEqual(linked);
   expect(recentVisits().map(({ code }) => code)).toEqual([typed.code, taught.code]);
 });
 
@@ -78,7 +78,7 @@ test('a revoked token is left out until it works again', () => {
   const [taught, linked, tied] = [1, 2, 3].map((n) => credential(n));
   rememberOwnClass(taught);
   noteLinkSaved(taught);
-  keepPersonalLink(linked);
+  rememberVouched(linked, 'Bo');
   rememberAccount({ label: 'wu@example.edu', proof: '', classes: [tied], started: [tied] });
   const kept = () => [taught, linked, tied].filter(({ token }) => JSON.stringify(currentKeyring()).includes(token));
   for (const one of [taught, linked, tied]) noteRevoked(one);

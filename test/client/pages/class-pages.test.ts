@@ -18,7 +18,7 @@ import { PuzzleSearch } from '#client/learning/puzzles/search.svelte.ts';
 import kit from '#client/protocols/paxos/puzzles/kit.ts';
 import { analyse } from '#shared/learning/puzzles/search.ts';
 import InClass from '#client/pages/InClass.svelte';
-import { classCredentials, signOut } from '#client/accounts/student-credentials.ts';
+import { classCredentials, forgetStudent } from '#client/accounts/student-credentials.ts';
 import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
 import { declineDeletion, leaveSideLines } from '../support/signing-out.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';
@@ -52,7 +52,7 @@ const inRoom = (shape: Parameters<typeof roomView>[0] = {}): RoomView =>
   roomView({ ...shape, rest: { code: ROOM, class: CODE, ...shape.rest } });
 
 async function come(view: StudentView): Promise<void> {
-  render(InClass, { credential: PLACE, onsignout: () => signOut(PLACE) });
+  render(InClass, { credential: PLACE, identity: { signOut: () => forgetStudent(PLACE) } });
   line().open();
   await settled();
   line().take('enterClass').answer({ ok: true, class: view });
@@ -177,7 +177,7 @@ describe('waiting and being seated', () => {
     await come(studentView());
     line().send('outOfClass', 'elsewhere');
     await flush();
-    expect(screen.getByRole('heading', { name: 'You’ve been signed out' })).toBeTruthy();
+    expect(screen.getByRole('heading', { name: 'You’ve been signed out on this device' })).toBeTruthy();
     expect(screen.queryByText(/removed/)).toBeNull();
   });
 

@@ -6,7 +6,7 @@ import { studentView } from '../support/classes.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
 import { takeEntry } from '#client/game/room/joining/handed-over.ts';
 import JoinForm from '#client/pages/home/JoinForm.svelte';
-import { forgetRoomCredential, recallName, roomCredentials } from '#client/platform/net/credentials.ts';
+import { forgetRoomCredential, roomCredentials } from '#client/platform/net/credentials.ts';
 import { classCredentials } from '#client/accounts/student-credentials.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';
 
@@ -17,8 +17,8 @@ const CODE = 'K7Q4MX';
 const TOKEN = 't'.repeat(32);
 const ROOM = { code: CODE, phase: 'lobby', armies: 3, free: 6 } as const;
 
-async function submit(): Promise<void> {
-  render(JoinForm, { name: 'Ann', code: '' });
+async function submit(name = 'Ann'): Promise<void> {
+  render(JoinForm, { name, code: '' });
   await fireEvent.input(screen.getByLabelText('Room or class code'), { target: { value: 'k7q 4mx' } });
   await fireEvent.click(screen.getByRole('button', { name: 'Join' }));
 }
@@ -60,16 +60,35 @@ test('the code of a room joins it', async () => {
   expect([goToRoom.mock.calls, goToClass.mock.calls]).toEqual([[[CODE]], []]);
 });
 
-test('the code of a class joins it, and stores the credentials', async () => {
+test.each([
+  ['Ann', { name: 'Ann', isPressed: true }],
+  ['', null],
+])('the code of a class leads to its own form, which takes over the name “%s”', async (name, entry) => {
+  await submit(name);
+  const looking = await nextLine();
+  looking.take('look').answer({ ok: true, home: 'K7Q4MX', class: { code: CODE, locked: false } });
+  await letDown(looking);
+  expect([goToRoom.mock.calls, goToClass.mock.calls, takeEntry()]).toEqual([[], [[CODE]], entry]);
+});
+
+test('the code of a room asks for the name if it is missing', async () => {
+  await submit('');
+  const looking = await nextLine();
+  looking.take('look').answer({ ok: true, home: 'K7Q4MX', room: ROOM });
+  await letDown(looking);
+  expect([screen.getByLabelText('Your name').getAttribute('aria-invalid'), looking.asked]).toEqual(['true', []]);
+});
+
+test('a class opens under the newly typed name, and not as the browser’s last student', async () => {
+  classCredentials.remember({ code: CODE, token: TOKEN }, 'Cy');
   await submit();
   const looking = await nextLine();
   looking.take('look').answer({ ok: true, home: 'K7Q4MX', class: { code: CODE, locked: false } });
   await letDown(looking);
-  const attending = await nextLine();
-  attending.take('attend').answer({ ok: true, code: CODE, token: TOKEN });
-  await letDown(attending);
-  expect([goToRoom.mock.calls, goToClass.mock.calls]).toEqual([[], [[CODE]]]);
-  expect(classCredentials.recall(CODE)?.token).toBe(TOKEN);
+  const entering = await nextLine();
+  entering.take('enterClass').answer({ ok: true, class: studentView({ name: 'Cy' }) });
+  await letDown(entering);
+  expect([takeEntry()?.name, classCredentials.recall(CODE)]).toEqual(['Ann', null]);
 });
 
 test('a student who has already joined under this name returns to the class, even if it is locked', async () => {
@@ -93,16 +112,16 @@ test('a code that is neither a room’s nor a class’s says so', async () => {
 });
 
 test.each([
-  ['class-locked', 'Room or class code'],
-  ['not-on-roster', 'Your name'],
+  ['room-full', 'Room or class code'],
+  ['bad-name', 'Your name'],
 ] as const)('the refusal %s is shown at the field “%s”', async (code, label) => {
   await submit();
   const looking = await nextLine();
-  looking.take('look').answer({ ok: true, home: 'K7Q4MX', class: { code: CODE, locked: true } });
+  looking.take('look').answer({ ok: true, home: 'K7Q4MX', room: ROOM });
   await letDown(looking);
-  const attending = await nextLine();
-  attending.take('attend').answer(refused(code));
-  await letDown(attending);
+  const joining = await nextLine();
+  joining.take('join').answer(refused(code));
+  await letDown(joining);
   expect(screen.getByLabelText(label).getAttribute('aria-invalid')).toBe('true');
   expect(screen.getAllByRole('alert')).toHaveLength(1);
 });
@@ -141,46 +160,4 @@ test('when the host must admit players, the form asks automatically, waits, and 
   }
   expect(goToRoom).toHaveBeenCalledWith(CODE);
   expect(roomCredentials.recall(CODE)).not.toBeNull();
-});
-
-const HOMEWORK = ['Week 1', 'Week 2'].map((title, i) => ({ assignment: i + 1, title, until: null, lesson: {} }));
-const links = () => screen.queryAllByRole('link').map((link) => link.getAttribute('href'));
-
-async function turnedAway(card, refusal) {
-  await submit();
-  const line = await nextLine();
-  line.take('look').answer({ ok: true, home: CODE, class: { code: CODE, locked: false, ...card } });
-  await letDown(line);
-  (await nextLine()).take('attend').answer(refused(refusal));
-  await letDown(line);
-  for (let part = 0; part < 2; part += 1) {
-    await vi.dynamicImportSettled();
-    await letDown(line);
-  }
-}
-
-test.each([
-  ['which-student', {}, /Student ID, email/],
-  ['class-locked', {}, /locked/],
-])('after the refusal %s from a class with %j, the form links to every open homework', async (refusal, card, words) => {
-  await turnedAway({ homework: HOMEWORK, ...card }, refusal);
-  expect(screen.getByText(words)).toBeTruthy();
-  expect(links()).toEqual([2, 1].map((number) => `/class/${CODE}/assignment/${number}`));
-  expect(classCredentials.recall(CODE)).toBeNull();
-  await fireEvent.input(screen.getByLabelText('Room or class code'), { target: { value: 'AAAAAA' } });
-  expect(links()).toEqual([]);
-});
-
-test('a name that is in use leads to the class’s own form, which can pair this device', async () => {
-  await turnedAway({}, 'name-taken');
-  expect(goToClass.mock.calls).toEqual([[CODE]]);
-  expect(takeEntry()).toEqual({ name: 'Ann', isPressed: true });
-});
-
-test('homework opens under the newly typed name, and not as the browser’s last student', async () => {
-  await turnedAway({ homework: HOMEWORK }, 'class-locked');
-  classCredentials.remember({ code: CODE, token: TOKEN }, 'Cy');
-  addEventListener('click', (event) => event.preventDefault(), { once: true });
-  await fireEvent.click(screen.getByRole('link', { name: 'Week 1' }));
-  expect([recallName(), classCredentials.recall(CODE)]).toEqual(['Ann', null]);
 });

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { goHome } from '#client/platform/browser/navigation.ts';
   import { m } from '#messages';
-  import { formatCode, type Credential } from '#client/platform/net/credentials.ts';
+  import { formatCode } from '#client/platform/net/credentials.ts';
   import { offerToDeleteData } from '#client/replay/library/LeftBehind.svelte';
   import CodeAndStatus from '#client/ui/parts/CodeAndStatus.svelte';
   import Icon from '#client/ui/parts/Icon.svelte';
@@ -9,24 +9,22 @@
   import PersonName from '#client/game/room/PersonName.svelte';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
   import TickBox from '#client/ui/parts/TickBox.svelte';
-  import Later from '#client/ui/parts/Later.svelte';
 
   interface Props {
     model: ClassModel;
-    credential: Credential;
+    code: string;
     onmarks: () => void;
+    onpin: () => void;
     onswitch: () => void;
     onsignout: () => void;
   }
-  let { model, credential, onmarks, onswitch, onsignout }: Props = $props();
+  let { model, code, onmarks, onpin, onswitch, onsignout }: Props = $props();
 
   const uid = $props.id();
 
-  const { code } = $derived(credential);
   const view = $derived(model.view?.role === 'student' && model.trouble === null ? model.view : null);
 
   let asksDeletion = $state(false);
-  let isSettingPin = $state(false);
 
   async function leave(): Promise<void> {
     if ((await model.study(asksDeletion ? { type: 'leave' } : { type: 'leave', keep: true })) !== null) return;
@@ -61,7 +59,7 @@
         </p>
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={onmarks}>{m.own_term()}</button>
-      <button class="button" aria-haspopup="dialog" onclick={() => (isSettingPin = true)}>
+      <button class="button" aria-haspopup="dialog" onclick={onpin}>
         {view.hasPin ? m.pin_set_new() : m.pin_set()}
       </button>
       <button class="button" onclick={onswitch}>{m.door_switch()}</button>
@@ -78,14 +76,6 @@
       </div>
     </div>
   </div>
-  {#if isSettingPin}
-    {const { name, hasPin } = $derived(view)}
-    <Later quiet part={() => import('../../people/student/PinDialog.svelte')}>
-      {#snippet children(PinDialog)}
-        <PinDialog {credential} name={name ?? ''} isFirst={!hasPin} onclose={() => (isSettingPin = false)} />
-      {/snippet}
-    </Later>
-  {/if}
 {/if}
 
 <style>

@@ -234,7 +234,7 @@
             data-other-label={m.join_joining()}
             aria-disabled={isJoining}
           >
-            {isJoining ? m.join_joining() : words.button()}
+            {isJoining ? m.join_joining() : assignment === undefined ? words.button() : m.join_next()}
           </button>
           {#if !isNameSecond}<p class="quiet small">{words.then()}</p>{/if}
         {/if}

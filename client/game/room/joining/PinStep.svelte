@@ -7,6 +7,7 @@
   import { JoinBackoff } from '#client/platform/net/join-backoff.svelte.ts';
   import type { Failure } from '#client/platform/net/retry-when-busy.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import JoinRetryNotice from '#client/ui/parts/JoinRetryNotice.svelte';
   import PinForm from '#client/ui/parts/PinForm.svelte';
   import { pinQuestionIn, type PinQuestion } from './join-questions.svelte.ts';
@@ -85,7 +86,10 @@
         {step === 'forgot' ? m.pin_forgot() : m.pin_none({ name })}
       </h1>
       <WaysIn {card} primary />
-      <p class="large">{m.pin_ways({ menu: m.class_menu() })}</p>
+      <ul class="stack-2">
+        <li class="item-line"><Icon name="person" />{m.pin_way_device({ menu: m.class_menu() })}</li>
+        <li class="item-line"><Icon name="cap" />{m.pin_way_link()}</li>
+      </ul>
       {#if takesNames}
         <div class="stack-2 ruled">
           <p class="muted">{m.pin_meanwhile()}</p>
@@ -93,7 +97,7 @@
         </div>
       {/if}
       <p>
-        <button class="button plain" onclick={() => (step === 'forgot' ? show('enter-pin') : onrename())}>
+        <button class="button" onclick={() => (step === 'forgot' ? show('enter-pin') : onrename())}>
           {m.pin_back()}
         </button>
       </p>

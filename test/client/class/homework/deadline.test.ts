@@ -44,9 +44,11 @@ const answers = {
     };
     return { ok: true, assignment: { ...card, ...server.more, ...(!card.open && server.own && { extended: true }) } };
   },
-  beginWorksheet: admit,
+  look: () => ({ ok: true, home: code, class: { code, locked: false, joining: 'no-pin' } }),
+  attend: admit,
+  beginWorksheet: () => ({ ok: true }),
   dropName: () => ({ ok: true }),
-  attempt: admit,
+  attempt: ({ token }) => ({ ok: true, code: 'ROOM22', token }),
   worksheet({ command }) {
     const deadline = deadlineFor(true);
     if (command && !deadline.open) return refused('assignment-closed');
@@ -56,7 +58,7 @@ const answers = {
 
 function admit({ token }) {
   server.tokens.push(token);
-  return { ok: true, code: 'ROOM22', token };
+  return { ok: true, code, token };
 }
 
 function deadlineFor(isKnown) {
@@ -107,8 +109,13 @@ async function visit(kind, terms) {
   await reload();
 }
 
+async function join() {
+  await fireEvent.input(screen.getByLabelText('Your name'), { target: { value: 'Mei' } });
+  await press('Next');
+}
+
 async function begin() {
-  await fireEvent.input(screen.getByLabelText('Your name or student number'), { target: { value: 'Mei' } });
+  await join();
   await press(/^(Open homework|Start attempt)/);
 }
 
@@ -119,7 +126,7 @@ const isOffered = () =>
 
 test.each(Object.keys(KINDS))('%s: the page counts down, closes at the deadline, and reopens', async (kind) => {
   await visit(kind, { until: START + 2.5 * MINUTE });
-  if (kind !== 'lesson') await begin();
+  await (kind === 'lesson' ? join() : begin());
   expect(screen.getByRole('timer').textContent).toMatch('2 minutes left');
   await pass(2 * MINUTE);
   expect(screen.getByRole('timer').textContent).toMatch('Less than a minute left');
@@ -205,9 +212,10 @@ test.each(['questions', 'lesson'])('%s: a student who typed her name keeps seein
   expect(text()).not.toMatch(/closed|2040/);
 });
 
-test('she sees her extension even if the browser has a class token that no longer works', async () => {
+test('a student whose browser was signed out sees her extension once she has signed in again', async () => {
   classCredentials.remember({ code, token: 'a'.repeat(32) });
   await visit('questions', { until: START - MINUTE, own: Date.UTC(2041, 5, 15) });
+  await press('Sign in again');
   await begin();
   await press('Back to the assignment');
   expect(text()).toMatch('2041');

@@ -220,3 +220,9 @@ test('a past meeting shows where the student stood then, on the concepts that it
   const heading = await screen.findByText('Where you stood at the end of that week');
   expect(heading.nextElementSibling.textContent.trim()).toBe('Reporting · needs work');
 });
+
+test('a student whose uploaded marks are left out is told why, and sees no average', async () => {
+  await show({}, { ...gradebook, partial: true });
+  expect(screen.getByText(/^Uploaded marks, notes and your average appear once/)).toBeTruthy();
+  expect(screen.queryByText('Average')).toBeNull();
+});

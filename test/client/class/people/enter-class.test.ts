@@ -1,5 +1,6 @@
-/** The way into a class by its code: the name, the wait where many come at once, and the way back to a place that was lost. */
+/** The way into a class by its code: the name and the PIN, the wait where many come at once, and the way back to a place that was lost. */
 import EnterByCode from '#client/game/room/joining/EnterByCode.svelte';
+import { handOver } from '#client/game/room/joining/handed-over.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -39,11 +40,11 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-async function look(locked: boolean, onentered: () => void = () => undefined): Promise<void> {
+async function look(card = {}, onentered: () => void = () => undefined): Promise<void> {
   render(EnterByCode, { code: CODE, of: 'class', onentered });
   line().open();
   await settled();
-  await found(locked);
+  await found(card);
 }
 
 test.each([
@@ -62,10 +63,10 @@ test.each([
 });
 
 /** The code stands for a class. */
-async function found(locked: boolean): Promise<void> {
+async function found(card = {}): Promise<void> {
   line()
     .take('look')
-    .answer({ ok: true, home: CODE, class: { code: CODE, locked } });
+    .answer({ ok: true, home: CODE, class: { code: CODE, locked: false, joining: 'anybody', ...card } });
   await flush();
 }
 
@@ -78,7 +79,7 @@ test.each([
   [true, /This class is locked/],
   [false, /Your instructor will give you a seat/],
 ])('the join page says whether the class is locked: %s', async (locked, words) => {
-  await look(locked);
+  await look({ locked });
   expect(screen.getByText(words)).toBeTruthy();
 });
 
@@ -87,7 +88,7 @@ test.each([
   ['class-full', /This class is full/],
   ['not-on-roster', /That name isn’t on/],
 ] as const)('the refusal %s is shown at the name field, which gets the focus', async (code, words) => {
-  await look(false);
+  await look();
   await enterAsAnn();
   line().open();
   await settled();
@@ -96,18 +97,6 @@ test.each([
   const field = screen.getByLabelText('Your name');
   expect(document.getElementById(field.getAttribute('aria-describedby') ?? '')?.textContent).toMatch(words);
   expect(document.activeElement).toBe(field);
-});
-
-test('a taken name shows a question, and not an error', async () => {
-  await look(false);
-  await enterAsAnn();
-  line().open();
-  await settled();
-  line().take('attend').answer(refused('name-taken'));
-  await flush();
-  expect(screen.getByRole('status').textContent).toMatch(/Have you used this name here before/);
-  expect(screen.queryByRole('alert')).toBeNull();
-  expect(screen.getByLabelText('Your name').getAttribute('aria-invalid')).toBe('false');
 });
 
 test('when many join at once, the page shows a waiting notice and retries with the typed name', async () => {
@@ -124,7 +113,7 @@ test('when many join at once, the page shows a waiting notice and retries with t
   await vi.advanceTimersByTimeAsync(10_000);
   line().open();
   await settled();
-  await found(false);
+  await found();
   await enterAsAnn();
   for (const answer of [refused('too-many', { seconds: 30 }), null]) {
     line().open();
@@ -165,29 +154,6 @@ async function turnedAwayFromRoom(onentered = () => undefined) {
   (await attendance('join')).answer(refused('name-taken'));
   await flush();
 }
-
-test('a student who says that a taken name is hers enters the class at once', async () => {
-  const entered = vi.fn();
-  await look(false, entered);
-  await enterAsAnn();
-  (await attendance()).answer(refused('name-taken'));
-  await flush();
-  await press(button('That’s me'));
-  const { request, answer } = await claim(false);
-  answer({ ok: true, in: true, provisional: true });
-  await flush();
-  expect(entered).toHaveBeenCalledOnce();
-  expect(classCredentials.recall(CODE)?.token).toBe(request.token);
-});
-
-test('a name that this browser has used is questioned, instead of becoming a second device', async () => {
-  classCredentials.remember({ code: CODE, token: 'a'.repeat(32) }, 'Ann');
-  classCredentials.release(CODE);
-  await look(false);
-  await enterAsAnn();
-  await flush();
-  expect(screen.getByRole('status').textContent).toMatch(/Have you used this name here before/);
-});
 
 test('a player asks to rejoin a room with one press, and enters automatically once the host agrees', async () => {
   const entered = vi.fn();
@@ -263,7 +229,7 @@ async function attendance(name = 'attend') {
 }
 
 test('a namesake on the roster is asked for an id, and told if it is wrong', async () => {
-  await look(false);
+  await look();
   await enterAsAnn();
   (await attendance()).answer(refused('which-student'));
   await flush();
@@ -278,18 +244,124 @@ test('a namesake on the roster is asked for an id, and told if it is wrong', asy
   expect(document.activeElement).toBe(field);
 });
 
-test('somebody else with a taken name joins, and the browser keeps their numbered name', async () => {
+const PIN = '480516';
+const pinField = () => screen.getByLabelText<HTMLInputElement>(/^(New PIN, .*|PIN)$/);
+
+async function refuseWith(code, params = {}) {
+  const taken = await attendance();
+  taken.answer(refused(code, params));
+  await flush();
+  await vi.dynamicImportSettled();
+  await flush();
+  return taken.request;
+}
+
+/** Ann has given her name, and the server has asked this. */
+async function asked(question, card = {}) {
   const entered = vi.fn();
-  await look(false, entered);
+  await look(card, entered);
   await enterAsAnn();
-  (await attendance()).answer(refused('name-taken', { name: 'Ann', names: 'Ann\nAnn (2)' }));
-  await flush();
-  expect(button('I’m Ann (2)')).toBeTruthy();
-  await press(button('No, I’m someone else with this name'));
+  return { entered, first: await refuseWith(question) };
+}
+
+async function sendPin(pin: string): Promise<void> {
+  await fireEvent.input(pinField(), { target: { value: pin } });
+  await fireEvent.submit(pinField().form);
+}
+
+test.each([
+  ['choose-pin', 'new-password', 'text', 'newPin'],
+  ['enter-pin', 'current-password', 'password', 'pin'],
+])('after %s, a form with a username and a %s sends the tidied PIN', async (question, autocomplete, type, field) => {
+  const { entered, first } = await asked(question);
+  const fields = [...pinField().form.querySelectorAll('input')];
+  expect(fields.map((one) => [one.getAttribute('autocomplete'), one.type, one.value])).toEqual([
+    ['username', 'text', 'Ann'],
+    [autocomplete, type, ''],
+  ]);
+  expect([pinField().getAttribute('inputmode'), document.activeElement]).toEqual(['numeric', pinField()]);
+  await sendPin('４８０ 516');
+  expect(pinField().type).toBe('password');
   const { request, answer } = await attendance();
-  expect(request).toMatchObject({ name: 'Ann', namesake: true });
-  answer({ ok: true, code: CODE, token: request.token, name: 'Ann (3)' });
+  expect(request).toEqual({ ...first, [field]: PIN });
+  answer({ ok: true, code: CODE, token: request.token });
   await flush();
-  expect(entered).toHaveBeenCalledOnce();
-  expect(classCredentials.all(CODE)).toMatchObject([{ name: 'Ann (3)', namesake: true }]);
+  expect([entered.mock.calls.length, classCredentials.recall(CODE)?.token]).toEqual([1, first.token]);
+  expect(JSON.stringify([localStorage, sessionStorage].map(Object.entries))).not.toContain(PIN);
+});
+
+test.each([
+  ['choose-pin', '111111', /too easy to guess/],
+  ['choose-pin', '48051x', /6 to 20 digits/],
+  ['enter-pin', '4805', /6 to 20 digits/],
+])('after %s, the PIN %s is refused without asking the server', async (question, pin, words) => {
+  await asked(question);
+  await sendPin(pin);
+  expect([screen.getByRole('alert').textContent, line().asked]).toEqual([expect.stringMatching(words), []]);
+});
+
+test.each([
+  ['wrong-pin', /isn’t the PIN/],
+  ['too-many-pins', /in 12 minutes/],
+])('the refusal %s is shown at the PIN, which stays as it was typed', async (code, words) => {
+  await asked('enter-pin');
+  await sendPin(PIN);
+  await refuseWith(code, { minutes: 12 });
+  expect([screen.getByRole('alert').textContent, pinField().value]).toEqual([expect.stringMatching(words), PIN]);
+});
+
+test('a PIN whose answer is lost stays in its field, and is sent again with the same token', async () => {
+  await asked('choose-pin');
+  await sendPin(PIN);
+  const { request } = await attendance();
+  line().drop();
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(pinField().value).toBe(PIN);
+  expect((await attendance()).request).toEqual(request);
+});
+
+test('a name that somebody takes while a PIN is being chosen leads to entering its PIN', async () => {
+  await asked('choose-pin');
+  await sendPin(PIN);
+  await refuseWith('enter-pin');
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Enter your PIN');
+});
+
+test('a name can be corrected from the PIN’s step', async () => {
+  await asked('choose-pin');
+  await press(button('Change name'));
+  await flush();
+  expect(document.activeElement).toMatchObject({ id: 'name', value: 'Ann' });
+});
+
+test.each([
+  ['enter-pin', ['I’m someone else with this name']],
+  ['enter-pin', ['Forgot your PIN?', 'Join as a separate student']],
+  ['no-pin', ['Join as a separate student']],
+])(
+  'after %s, pressing %j joins a separate student, whose numbered name the browser keeps',
+  async (question, buttons) => {
+    await asked(question);
+    for (const name of buttons) await press(button(name));
+    await refuseWith('choose-pin');
+    await sendPin(PIN);
+    const { request, answer } = await attendance();
+    expect(request).toMatchObject({ name: 'Ann', namesake: true, newPin: PIN });
+    answer({ ok: true, code: CODE, token: request.token, name: 'Ann (2)' });
+    await flush();
+    expect(classCredentials.all(CODE)).toMatchObject([{ name: 'Ann (2)', namesake: true }]);
+  },
+);
+
+test('where nobody may type a new name, a student without a PIN is led to her course, and not to a separate student', async () => {
+  const course = { title: 'Systems', lms: 'Moodle', address: 'https://lms.example/view' };
+  await asked('no-pin', { joining: 'nobody', course });
+  expect(screen.getByRole('link', { name: 'Continue with Moodle' }).getAttribute('href')).toBe(course.address);
+  expect(screen.queryByRole('button', { name: /separate/ })).toBeNull();
+});
+
+test('a name from the home page waits in the form of a class that leads to its course', async () => {
+  handOver({ name: 'Ann', isPressed: true });
+  await look({ joining: 'nobody', course: { title: 'Systems' } });
+  expect([screen.getByLabelText<HTMLInputElement>('Your name').value, line().asked]).toEqual(['Ann', []]);
 });

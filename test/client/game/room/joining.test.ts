@@ -17,6 +17,7 @@ const CODE = 'K7Q4MX';
 /** Asks to join, and what came of it: an answer, or nothing. */
 async function ask(by: 'join' | 'attend', name: string, answered: boolean): Promise<string | undefined> {
   const reply = enter(by === 'join' ? 'room' : 'class', CODE, { name });
+  await settled();
   const line = lines.at(-1);
   line?.open();
   await settled();
@@ -56,6 +57,13 @@ test.each([
   },
 );
 
+test('in a class, the token of an unanswered request is not sent under another name', async () => {
+  classCredentials.forget(CODE);
+  const first = await ask('attend', 'Ann', false);
+  expect(await ask('attend', 'Bo', true)).not.toBe(first);
+  classCredentials.forget(CODE);
+});
+
 test('joining retries through a long outage, on one socket that the page then reuses', async () => {
   classCredentials.forget(CODE);
   const looked = lookUpCode(CODE);
@@ -66,6 +74,7 @@ test('joining retries through a long outage, on one socket that the page then re
   await looked;
   const backoff = new JoinBackoff();
   const joined = backoff.ask(() => enter('class', CODE, { name: 'Ann' }));
+  await settled();
   const { request } = line.take('attend');
   line.drop();
   await vi.advanceTimersByTimeAsync(90_000);

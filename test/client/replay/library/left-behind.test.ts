@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { rememberBalancerKey } from '#client/platform/net/balancer-key.ts';
 import { recallRoomCredential, rememberRoomCredential, roomCredentials } from '#client/platform/net/credentials.ts';
 import { followOtherTabs } from '#client/accounts/other-tabs.ts';
-import { classCredentials, rememberAttempt, signOut } from '#client/accounts/student-credentials.ts';
+import { classCredentials, forgetStudent } from '#client/accounts/student-credentials.ts';
 import { deleteLeftoverData, findLeftoverData } from '#client/replay/library/left-behind.ts';
 import { library } from '#client/replay/library/library.ts';
 
@@ -35,11 +35,8 @@ test.each(Object.keys(KEYS))('deleting one kind of browser data (%s) leaves all 
 
 test('signing out forgets the rooms of a student’s earlier homework attempts too, but no other room', () => {
   for (const code of ['FIRST2', 'SECOND', 'FRIEND']) rememberRoomCredential({ code, token: code });
-  for (const room of ['FIRST2', 'SECOND']) {
-    rememberBalancerKey(room, 'CLASS2');
-    rememberAttempt('CLASS2', 1, room);
-  }
-  signOut({ code: 'CLASS2', token: 'ann' });
+  for (const room of ['FIRST2', 'SECOND']) rememberBalancerKey(room, 'CLASS2');
+  forgetStudent({ code: 'CLASS2', token: 'ann' });
   expect(['FIRST2', 'SECOND', 'FRIEND'].filter(recallRoomCredential)).toEqual(['FRIEND']);
 });
 
