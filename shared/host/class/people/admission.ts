@@ -17,8 +17,8 @@ import type { PersonalData } from './personal-data.ts';
 import type { PeopleHooks, PeopleLog } from './types.ts';
 
 export interface Arrival {
-  /** The hash of a new student's token. The log keeps it, so that a retry finds them if their record was lost in a crash. */
-  readonly token?: string;
+  /** What the log and the rooms know them by. A retry finds them by it, if their record was lost in a crash. */
+  readonly key: string;
   /** They are absent until they enter the class. */
   readonly fromHome: boolean;
   /** The pseudonym under which they had left. */
@@ -64,15 +64,21 @@ export class Admission {
     const { decided } = this.#log;
     const student = studentOf(decided, record);
     if (student !== null) return this.#durable(student);
-    return this.arrive({ name, part: record.id }, { fromHome: true, back: leftAs(decided, record) });
+    const newcomer = { name, part: record.id };
+    const key = `of ${record.id}`;
+    const earlier = studentByToken(decided, key);
+    // A pseudonym that is only in the log is given an empty record of its own when the class is loaded.
+    if (earlier !== null && this.#personalData.recordOf(earlier)?.id === `r${earlier}`)
+      return this.complete(earlier, newcomer);
+    return this.arrive(newcomer, { key, fromHome: true, back: leftAs(decided, record) });
   }
 
-  async arrive(newcomer: Newcomer, { token, fromHome, back = null }: Arrival): Promise<Student | Refused> {
+  async arrive(newcomer: Newcomer, { key, fromHome, back = null }: Arrival): Promise<Student | Refused> {
     const { decided } = this.#log;
     const student = back ?? `s${decided.arrivalCount + 1}`;
-    // Rooms tell students apart by this key, and the browser may have been another student's.
-    const key = token !== undefined && studentByToken(decided, token) === null ? token : this.#deps.ids.session();
-    const arriving = this.#log.record({ type: 'arrive', token: key, student: back, fromHome });
+    // Rooms tell students apart by their keys, and a browser or a record may have been another student's.
+    const token = studentByToken(decided, key) === null ? key : this.#deps.ids.session();
+    const arriving = this.#log.record({ type: 'arrive', token, student: back, fromHome });
     const isNew = this.#log.decided !== decided && back === null;
     if (isNew) this.#personalData.reserve(student, newcomer);
     const refusal = await arriving;

@@ -1,11 +1,10 @@
 /** Carries out the changes to students' records that also concern the log or the rooms. The log is always written first. */
 import type { PeopleInternalCommand, PeopleState, PeopleEvent } from '#shared/class/people/types.ts';
-import type { RecordId, Student } from '#shared/class/base/people.ts';
+import type { RecordId } from '#shared/class/base/people.ts';
 import { digestOf } from '#shared/class/base/digest.ts';
 import { rosterEffect } from '#shared/class/people/roster/roster-effect.ts';
-import { isIdentifierOf, withCorrections, withRoster } from '#shared/class/people/roster/identify.ts';
+import { isSameLabel, withCorrections, withRoster } from '#shared/class/people/roster/identify.ts';
 import { withAccountsLeftOut } from '#shared/class/people/roster/left-out.ts';
-import { isStudent } from '#shared/class/people/students.ts';
 import {
   personalLinkOf,
   recordOf,
@@ -16,7 +15,7 @@ import {
   type StudentRecord,
 } from '#shared/class/people/records/records.ts';
 import { UNLISTED, type RosterUpload, type StudentKey } from '#shared/class/people/roster/roster.ts';
-import { MAX_NAMES, sameName } from '#shared/engine/room/names.ts';
+import { MAX_NAMES } from '#shared/engine/room/names.ts';
 import { refused, type Refused, type WireRefusal } from '#shared/wire/refusal.ts';
 import type { PersonalData } from './personal-data.ts';
 import type { PeopleHooks } from './types.ts';
@@ -39,19 +38,6 @@ export class Enrolment<Command = never> {
     this.#hooks = hooks;
   }
 
-  /**
-   * The students in the class who belong to these records, the one with exactly this name first. One who typed an
-   * identifier is left out, or the answer would reveal whose identifier it is.
-   */
-  studentsAmong(records: readonly StudentRecord[], name: string): readonly Student[] {
-    const label = (who: string): string => this.#personalData.of(who) ?? '';
-    const isDisguised = ({ listed }: StudentRecord, who: string): boolean =>
-      listed !== null && !sameName(label(who), name) && isIdentifierOf(listed.entry, label(who));
-    return records
-      .flatMap((one) => one.pseudonyms.filter((who) => isStudent(this.#log.decided, who) && !isDisguised(one, who)))
-      .sort((a, b) => Number(sameName(label(b), name)) - Number(sameName(label(a), name)));
-  }
-
   /** Null deletes the name, here and in every room. */
   async rename(who: string, name: string | null): Promise<void> {
     await this.#personalData.set(who, name);
@@ -59,10 +45,11 @@ export class Enrolment<Command = never> {
     if (token !== undefined) await this.#hooks.renameInRooms(token, name);
   }
 
-  /** Numbers the name of pseudonyms that have left a record, so that its student can have the plain one. */
+  /** Numbers this name where pseudonyms have left its record. Another name stays, because somebody signs in with it. */
   async yieldName(pseudonyms: readonly string[], name: string): Promise<void> {
     const numbered = this.#personalData.numbered(name);
-    for (const who of pseudonyms) await this.rename(who, numbered);
+    for (const who of pseudonyms)
+      if (isSameLabel(this.#personalData.of(who) ?? name, name)) await this.rename(who, numbered);
   }
 
   /** Takes a pseudonym's student off the roster, and deletes their identifiers and their account. */

@@ -92,7 +92,7 @@ export class NameSignIn {
         if (!placed.by.some(pinOf)) return this.#turnAway(said, refused('no-pin', { name }));
         return said.pin === undefined ? refused('enter-pin', { name }) : this.#return(said, said.pin, token, placed.by);
       case 'new': {
-        const arrival = { token, fromHome: said.fromHome === true };
+        const arrival = { key: token, fromHome: said.fromHome === true };
         return (
           this.#checkNewcomer(said, placed.entry) ?? admission.arrive(this.#newcomer(said, token, placed), arrival)
         );

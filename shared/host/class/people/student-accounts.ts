@@ -125,7 +125,7 @@ export class StudentAccounts {
     if (refusal !== null || record === null) return refusal ?? refused('changed-meanwhile');
     const student = await this.#admission.arrive(
       { name, part: record.id, fields: { verified: true, joined: this.#hooks.joinedNow() } },
-      { fromHome: true },
+      { key: `of ${record.id}`, fromHome: true },
     );
     if (typeof student === 'string') return null;
     // Joining failed, so put the account back in the queue. Otherwise it would be stored where no instructor can see it.

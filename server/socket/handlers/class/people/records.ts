@@ -81,14 +81,14 @@ async function deleteName({ enrolment, attempts, reasons }: Classroom, who: stri
 
 /** Without a key, a student keeps their record, unless the new name is that of a roster entry for which nobody has come. */
 async function rename(classroom: Classroom, who: string, raw: string, key?: StudentKey): Promise<Refused | null> {
-  const { personalData, enrolment } = classroom;
+  const { decided, personalData, enrolment } = classroom;
   const name = tidyName(raw);
   if (name === null) return refused('bad-name');
   const identity = personalData.identify({ name, identifier: null });
   const fits = identity.is === 'settled' ? identity.fits : [];
   const others = fits.filter(({ pseudonyms }) => !pseudonyms.includes(who));
-  const rivals = enrolment.studentsAmong(others, name);
-  if (key === undefined && rivals.some((one) => sameName(personalData.of(one) ?? '', name)))
+  const hasName = (one: string): boolean => isStudent(decided, one) && sameName(personalData.of(one) ?? '', name);
+  if (key === undefined && others.some(({ pseudonyms }) => pseudonyms.some(hasName)))
     return refused('name-taken', { name });
   const [only] = others.length === 1 && !others.some(isTaken) ? others : [];
   // Don't match a roster entry by the new name alone if the two records clash, or an override would stop counting.
