@@ -9,7 +9,6 @@ import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
 import { prngOf } from '../../support/prng.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
-import { PIN } from '../../support/by-name.ts';
 
 const MISSION = { ...ROOM_DEFAULTS, mission: 1 };
 
@@ -122,8 +121,9 @@ async function classOf(size: number) {
   const opened = await world.host.classes.open('link', () => Promise.resolve(''), undefined, steps);
   if ('ok' in opened) throw new Error(opened.code);
   const classroom = (): Classroom => [...world.host.classes][0] ?? opened;
+  opened.runInternal({ type: 'joining-set', joining: 'no-pin' }, nothing);
   const arrive = async (): Promise<void> => {
-    void classroom().names.attend({ name: `Student ${world.id()}`, newPin: PIN }, world.id());
+    void classroom().names.attend({ name: `Student ${world.id()}` }, world.id());
     await world.settle();
   };
   const step = async (to: number): Promise<void> => {

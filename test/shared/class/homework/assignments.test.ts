@@ -125,13 +125,18 @@ describe('an attempt', () => {
     expect(decide(full, attempt('X', 'p5000'))).toEqual({ ok: false, code: 'attempts-used' });
   });
 
-  test('can be evicted if it was abandoned, but never if it is scored or open', () => {
-    const begun = ['R1', 'R2', 'R3'].flatMap((room): ClassEvent[] => [
+  test('can be evicted if it ended without a move, but never if it is a try, unfinished or open', () => {
+    const begun = ['R1', 'R2', 'R3', 'R4'].flatMap((room): ClassEvent[] => [
       attempted(room),
       { type: 'played', room, session: room },
     ]);
-    const state = given(assigned(1), ...begun, { type: 'scored', room: 'R1', result: RESULT });
-    expect(attemptToEvict(state, 1, (room) => (room === 'R2' ? 1 : 9))?.room).toBe('R3');
+    const idle = ['R2', 'R3'].map((room): ClassEvent => ({
+      type: 'scored',
+      room,
+      result: { ...RESULT, acted: false },
+    }));
+    const state = given(assigned(1), ...begun, { type: 'scored', room: 'R1', result: RESULT }, ...idle);
+    expect(attemptToEvict(state, 1, (room) => ({ R2: 1, R3: 5 })[room] ?? 9)?.room).toBe('R3');
     expect(attemptToEvict(state, 1, () => 0)).toBeNull();
   });
 

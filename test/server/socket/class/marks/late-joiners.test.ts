@@ -49,7 +49,7 @@ test('a late student gets 0 for the work that she misses after joining', async (
   await term.homework(2, { name: ANA }, RIGHT);
   await term.teach({ type: 'set-assignment', assignment: 2, open: false, until: null });
   await term.step('ticket');
-  await term.ticket(await term.deviceOf(ANA), Array(5).fill(true));
+  await term.ticket(await term.attend(ANA), Array(5).fill(true));
   await term.nextMeeting();
   expect(await cellsOf('Cy')).toEqual(['unassigned', 'missing', 'unassigned', 'missing', 'unassigned']);
 });
@@ -75,7 +75,7 @@ test('an extension assigns earlier homework to a late student, and her work in i
   expect([(await cellsOf('Cy'))[1], (await cellsOf('Di'))[1]]).toEqual([100, 'missing']);
 });
 
-test('a student on the roster is not excused by first coming late, on another device, or through a merge', async () => {
+test('a student on the roster is not excused by first coming late, in another browser, or through a merge', async () => {
   const { term, cellsOf } = await secondWeek();
   for (const name of [BEN, BEN, 'Benny']) await term.attend(name);
   await term.records({ type: 'merge', from: await term.recordOf('Benny'), into: 'r2' });

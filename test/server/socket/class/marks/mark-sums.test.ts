@@ -23,7 +23,7 @@ test('the sum is that of the work which counts, after a merge, an override, an e
   const task = { kind: 'questions', concepts: ['promising', 'accepting'], count: 4, inARow: 2 };
   await term.teach({ type: 'assign', task, title: null, until: null });
   await term.homework(2, { name: 'Ann' }, [true, true, true]);
-  await term.records({ type: 'merge', from: await term.recordOf('Robert'), into: await term.recordOf('Rob') });
+  await term.records({ type: 'merge', from: 'rs2', into: 'rs1', counts: [{ column: 'meeting_1', who: 's2' }] });
   const adjust = async (name, adjustment) =>
     term.records({ type: 'adjust', record: await term.recordOf(name), columns: ['meeting_1'], adjustment });
   await adjust('Ann', { understanding: 50 });

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { PIN } from '../../../../support/by-name.ts';
 import { instructorAt, studentsAt, type LiveInstructor } from '../../../../support/live-class.ts';
 import { LivePlayer } from '../../../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../../../support/live-server.ts';
@@ -67,7 +68,7 @@ test('the instructor chooses whether understanding or participation is used as t
   expect(instructor.desk.marking.gradeBy).toBe('participation');
 });
 
-test('a homework lesson is marked on its first attempt, whose results a later attempt’s token cannot read', async () => {
+test('a homework lesson is marked on its first attempt, and a later one has no marks of its own', async () => {
   const lesson = {
     ...oneOfficer,
     id: 'quick',
@@ -77,19 +78,18 @@ test('a homework lesson is marked on its first attempt, whose results a later at
   } as const;
   await instructor.rule({ type: 'keep-lesson', lesson });
   await instructor.rule({ type: 'assign', lesson: 'quick', own: true, title: null, until: null });
-  const { token: as } = await instructor.request('attend', { code, name: 'Li', token: newToken() });
+  const { token } = await instructor.request('attend', { code, name: 'Li', token: newToken(), newPin: PIN });
   async function attempt() {
     const player = new LivePlayer(server.origin, 'Li');
     open.push(player);
-    const token = newToken();
-    const begun = await player.request('attempt', { code, assignment: 1, as, role: 'P1', token });
+    const begun = await player.request('attempt', { code, assignment: 1, role: 'P1', token });
     if (!begun.ok) throw new Error(begun.code);
     Object.assign(player, { code: begun.code, token });
     await player.enter();
     await player.until(() => player.room?.phase === 'playing', 'the game');
     await player.enter(true);
     while (!player.view.ended) await player.do(modelMove(player.view) ?? expect.fail('nothing is asked'));
-    return player.request('attemptEvidence', { code, token });
+    return player.request('attemptEvidence', { code, token, room: begun.code });
   }
   const marks = { understanding: 100, participation: 100 };
   expect(await attempt()).toMatchObject({ work: { marks } });

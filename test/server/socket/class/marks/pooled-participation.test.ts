@@ -1,4 +1,4 @@
-/** A student's participation in a meeting is whatever any of her devices did. */
+/** A merged student's participation in a meeting is whatever she did under either name. */
 import { describe, expect, test } from 'vitest';
 import { MARKING_SCHEME } from '#shared/class/evidence/mark-pair.ts';
 import { SHORTEST_ACTIVITY_MS } from '#shared/class/meetings/participation/counting.ts';
@@ -31,9 +31,9 @@ async function meeting() {
     const { discussion } = await term.enter(token);
     await term.study(token, { type: 'vote', discussion: discussion.number, option: 'a' });
   }
-  /** Goes through the meeting, in which Ben does everything. Each argument is the device that does that activity for Ana, if any. */
+  /** Goes through the meeting, in which Ben does everything. Each argument is the browser that does that activity for Ana, if any. */
   async function hold(firstVote, secondVote, ticket) {
-    const ben = (await term.deviceOf(BEN)) ?? (await term.attend(BEN));
+    const ben = await term.attend(BEN);
     for (const token of [firstVote, secondVote]) {
       await next();
       for (const voter of token ? [ben, token] : [ben]) await vote(voter);
@@ -57,60 +57,35 @@ async function meeting() {
   }
   const excuse = (activity, on = true) =>
     term.instructor.request('records', { command: { type: 'excuse', record: 'r1', meeting: 1, activity, on } });
-  return { ...scene, next, vote, hold, agreedMarks, excuse };
+  const merge = async () => term.records({ type: 'merge', from: await term.recordOf('Annie'), into: 'r1' });
+  return { ...scene, merge, next, vote, hold, agreedMarks, excuse };
 }
 
 const FULL = { participation: 100, understanding: 100 };
 
-describe('a student who votes on her phone and does the exit ticket on a laptop', () => {
-  test.each([
-    ['nobody does anything about it', () => {}],
-    ['she pairs them', (term, phone, laptop) => term.pair(phone, laptop)],
-    ['the instructor approves the laptop', (term) => term.records({ type: 'approve', who: 's2' })],
-  ])('has taken part in everything if %s, also once the meeting is shelved', async (_, connect) => {
-    const { term, hold, agreedMarks, flags, reopenFromSnapshot } = await meeting();
-    const phone = await term.attend(ANA);
-    const laptop = await term.attend(ANA);
-    await hold(phone, phone, laptop);
-    await connect(term, phone, laptop);
-    expect(await agreedMarks()).toEqual(FULL);
-    await term.nextMeeting();
-    await term.nextMeeting();
-    await reopenFromSnapshot();
-    expect([await agreedMarks(), await flags()]).toEqual([FULL, []]);
-    const { students } = accepted(await term.instructor.request('meeting', scope)).meeting;
-    expect(students.map(({ name, tookPart }) => [name, tookPart])).toEqual([
-      [ANA, true],
-      [BEN, true],
-    ]);
-  });
-
-  test('is shown each device’s own share, and the instructor’s marks once they are paired', async () => {
-    const { term, hold } = await meeting();
-    const phone = await term.attend(ANA);
-    const laptop = await term.attend(ANA);
-    await hold(phone, phone, laptop);
-    /** The participation in the device's view, its term and its evidence. */
-    async function shown(token) {
-      const [row] = (await term.ownTerm(token)).rows;
-      const { marks } = accepted(await term.phone.request('evidence', { scope, who: row.record }));
-      return [term.phone.desk.marks, row.marks[0], marks].map(({ participation }) => participation);
-    }
-    expect([await shown(phone), await shown(laptop)]).toEqual([
-      [67, 67, 67],
-      [33, 33, 33],
-    ]);
-    await term.pair(phone, laptop);
-    for (const token of [phone, laptop, await term.signIn('r1')]) {
-      expect(await shown(token)).toEqual([100, 100, 100]);
-      expect(term.phone.desk.marks).toMatchObject(FULL);
-    }
-  });
+test('a student who votes under one name and does the exit ticket under another has taken part in everything, also once it is shelved', async () => {
+  const { term, merge, hold, agreedMarks, reopenFromSnapshot } = await meeting();
+  const phone = await term.attend(ANA);
+  await hold(phone, phone, await term.attend('Annie'));
+  await merge();
+  expect(await agreedMarks()).toEqual(FULL);
+  const [row] = (await term.ownTerm(phone)).rows;
+  const { marks } = accepted(await term.phone.request('evidence', { scope, who: row.record }));
+  expect([term.phone.desk.marks, row.marks[0], marks]).toMatchObject([FULL, FULL, FULL]);
+  await term.nextMeeting();
+  await term.nextMeeting();
+  await reopenFromSnapshot();
+  expect(await agreedMarks()).toEqual(FULL);
+  const { students } = accepted(await term.instructor.request('meeting', scope)).meeting;
+  expect(students.map(({ name, tookPart }) => [name, tookPart])).toEqual([
+    [ANA, true],
+    [BEN, true],
+  ]);
 });
 
-test('an idle device under a student’s name lowers nothing, even if it was there for more of the meeting', async () => {
-  const { term, next, vote, agreedMarks } = await meeting();
-  await term.attend(ANA);
+test('an idle name that is merged into a student lowers nothing, even if it was there for more of the meeting', async () => {
+  const { term, merge, next, vote, agreedMarks } = await meeting();
+  await term.attend('Annie');
   const ben = await term.attend(BEN);
   await next();
   await vote(ben);
@@ -120,18 +95,19 @@ test('an idle device under a student’s name lowers nothing, even if it was the
   await next();
   for (const token of [ben, late]) await term.ticket(token, ALL_RIGHT);
   await next();
-  const { marks } = accepted(await term.instructor.request('evidence', { scope, who: 'r1' }));
-  await term.records({ type: 'discard-work', record: 'r1', who: 's1' });
-  expect(marks).toMatchObject(await agreedMarks());
+  const before = await agreedMarks();
+  await merge();
+  expect(await agreedMarks()).toEqual(before);
 });
 
 test.each(['is under way', 'is shelved'])(
-  'an activity that all her devices missed can be excused, and one that any did cannot, when the meeting %s',
+  'an activity that she missed under both names can be excused, and one that she did under either cannot, when the meeting %s',
   async (when) => {
-    const { term, hold, agreedMarks, excuse, reopenFromSnapshot } = await meeting();
+    const { term, merge, hold, agreedMarks, excuse, reopenFromSnapshot } = await meeting();
     const phone = await term.attend(ANA);
-    const laptop = await term.attend(ANA);
+    const laptop = await term.attend('Annie');
     await hold(phone, null, laptop);
+    await merge();
     if (when === 'is shelved') {
       await term.nextMeeting();
       await reopenFromSnapshot();
@@ -153,43 +129,45 @@ describe('in a meeting with two sittings', () => {
     const scene = await meeting();
     const { term } = scene;
     for (const section of ['A', 'B']) await term.teach({ type: 'add-section', section });
-    async function sitting(section, ...devices) {
+    async function sitting(section, ...browsers) {
       await term.hold(1, section);
       await term.teach({ type: 'set-steps', steps: STEPS });
-      for (const token of devices) if (token) await term.enter(token);
-      await scene.hold(...devices);
+      for (const token of browsers) if (token) await term.enter(token);
+      await scene.hold(...browsers);
     }
     return { ...scene, sitting };
   }
 
-  test('the devices that a student used in one sitting are pooled, also from a snapshot', async () => {
-    const { term, join, sitting, agreedMarks, reopenFromSnapshot } = await twoSittings();
+  test('the names that a student used in one sitting are pooled, also from a snapshot', async () => {
+    const { term, merge, sitting, agreedMarks, reopenFromSnapshot } = await twoSittings();
     await sitting('A', null, null, null);
-    const { token: phone } = await join(ANA);
-    const { token: laptop } = await join(ANA);
+    const { token: phone } = await term.browserOf({ name: ANA });
+    const { token: laptop } = await term.browserOf({ name: 'Annie' });
     await sitting('B', phone, laptop, laptop);
+    await merge();
     expect(await agreedMarks()).toEqual(FULL);
     await term.hold(2, 'A');
     await reopenFromSnapshot();
     expect(await agreedMarks()).toEqual(FULL);
   });
 
-  test('a student who comes to both, on two devices, has the marks that she would have on one', async () => {
-    async function marksOn(devices) {
-      const { term, sitting, agreedMarks } = await twoSittings();
+  test('a student who comes to both, under two names, has the marks that she would have under one', async () => {
+    async function marksUnder(names) {
+      const { term, merge, sitting, agreedMarks } = await twoSittings();
       const phone = await term.attend(ANA);
       await sitting('A', phone, phone, null);
-      const second = devices === 1 ? phone : await term.attend(ANA);
+      const second = names === 1 ? phone : await term.attend('Annie');
       await sitting('B', null, second, second);
       await term.hold(2, 'A');
+      if (names === 2) await merge();
       return agreedMarks();
     }
-    expect(await marksOn(2)).toEqual(await marksOn(1));
+    expect(await marksUnder(2)).toEqual(await marksUnder(1));
   });
 });
 
 describe('in games', () => {
-  /** A meeting of two games. The first student plays the first on her phone, and the second on a laptop if she has one. */
+  /** A meeting of two games. The first student plays the first on her phone, and the second on a laptop, under another name, if she has one. */
   async function participation(hasLaptop: boolean) {
     const live = await BattleClass.open('pooled');
     const game = { kind: 'play', lesson: null };
@@ -200,7 +178,7 @@ describe('in games', () => {
     await live.pass(60);
     live.disconnect(phone);
     if (hasLaptop) {
-      const laptop = { ...phone, student: 's7', token: newToken(), received: [] };
+      const laptop = { ...phone, student: 's7', name: 'Annie', token: newToken(), received: [] };
       live.people.push(laptop);
       live.connect(laptop);
     }
@@ -209,6 +187,7 @@ describe('in games', () => {
     await live.pass(60);
     await live.next();
     await live.pass(5);
+    if (hasLaptop) await live.desk.ask('records', { command: { type: 'merge', from: 'rs7', into: 'rs1' } });
     async function marks() {
       const { gradebook } = await live.desk.ask('gradebook', {});
       const shown = await live.desk.ask('evidence', { scope, who: 'rs1' });
@@ -220,7 +199,7 @@ describe('in games', () => {
     return [...inMeeting, ...(await marks())];
   }
 
-  test('a game on a laptop stands in for the one that a student’s dead phone has missed', async () => {
+  test('a game under a name that is merged into her stands in for the one that a student’s dead phone has missed', async () => {
     expect([await participation(false), await participation(true)]).toEqual([Array(4).fill(50), Array(4).fill(100)]);
   });
 });

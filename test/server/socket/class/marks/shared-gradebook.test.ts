@@ -82,7 +82,7 @@ describe('a merge of two student records', () => {
         line: 0,
         adjustments: { [column]: { note: 'Ill' } },
       },
-      { id: leo, pseudonyms: ['p1'], into: diaz, adjustments: { [column]: { understanding: 90 } } },
+      { id: leo, pseudonyms: ['s1', 'p1'], into: diaz, adjustments: { [column]: { understanding: 90 } } },
     ];
     const rows = new Map(records.map((one) => [`record ${one.id}`, JSON.stringify(one)]));
     await term.store.setNames(`roster/${term.code}`, rows);
@@ -111,14 +111,6 @@ describe('a merge of two student records', () => {
     await adjust(leo, { understanding: 90 });
     accepted(await term.instructor.request('nameStudent', { student: 's1', name: 'Leo Diaz' }));
     expect(await cells()).toEqual([{ excused: true }, { understanding: 90 }]);
-  });
-
-  test('gives an override back to its original record when that name is split off as someone else', async () => {
-    await adjust(diaz, { note: 'Ill' });
-    await adjust(leo, { understanding: 90 });
-    await merge();
-    await term.records({ type: 'split', who: 'p1' });
-    expect(await cells()).toEqual([{ note: 'Ill' }, { understanding: 90 }]);
   });
 });
 

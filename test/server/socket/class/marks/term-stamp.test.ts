@@ -12,9 +12,9 @@ let ann: string;
 // A meeting whose ticket Ann missed, open homework, sealed homework that is over, and an empty and a filled upload.
 beforeEach(async () => {
   term = await TermClass.open();
-  tokens = { ann: await term.attend('Ann'), bo: await term.attend('Bo') };
+  for (const name of ['Ann', 'Bo']) await term.attend(name);
   ann = await term.recordOf('Ann');
-  for (const who of ['s1', 's2']) await term.records({ type: 'approve', who });
+  tokens = { ann: await term.signIn(ann), bo: await term.signIn('rs2') };
   await term.enter(tokens.ann);
   await term.step('ticket');
   await term.ticket(tokens.bo, Array(8).fill(true));
@@ -57,7 +57,7 @@ test.each([
   ['an extension', () => adjust('homework_1', { until: term.now + 9 * DAY })],
   ['an uploaded mark', () => upload('upload_1', 60)],
   ['restarted homework', async () => term.records({ type: 'restart', record: ann, assignment: 1 })],
-  ['an answer on another device', () => term.homework(1, { as: tokens.ann }, [false])],
+  ['an answer in another browser', () => term.homework(1, { as: tokens.ann }, [false])],
 ])('%s changes only that student’s stamp', async (_, change) => {
   await term.homework(1, { as: tokens.bo }, [true]);
   expect(await whoseStampsChange(change)).toEqual(['Ann']);

@@ -47,10 +47,9 @@ test('a second upload keeps overrides and the marks of other students, and says 
 
 test('the weighted average is the same for the student, Moodle and Canvas', async () => {
   await term.assign();
-  const token = await term.attend('Bo');
+  const token = await term.signIn('r2');
   await term.homework(1, { as: token }, [true, true, true]);
   await term.uploads({ type: 'set', column, changes: { title: '=Paxos', weight: 3 } });
-  await term.records({ type: 'approve', who: 's1' });
   await term.enter(token);
   const own = accepted(await term.phone.request('ownTerm', {})).gradebook;
   expect(own.rows.map((row) => averageOf(own, row, 'understanding'))).toEqual([25]);
@@ -71,14 +70,14 @@ test('the weighted average is the same for the student, Moodle and Canvas', asyn
   ]);
 });
 
-test('uploaded marks stay with their student through merges, splits and roster uploads, and are deleted with them', async () => {
+test('uploaded marks stay with their student through a merge, its undoing and roster uploads, and are deleted with them', async () => {
   await term.attend('Nick');
   await update({ rs1: 41.25 });
   await term.records({ type: 'merge', from: 'rs1', into: 'r3' });
   expect(await table()).toEqual(['Ann 87.5', 'Bo 0', 'Cy 41.25']);
   expect(await codeOf({ type: 'update', column, marks: marksOf({ rs1: 5 }) })).toBe('changed-meanwhile');
   await update({ r3: 70 });
-  const records = await term.records({ type: 'split', who: 's1' });
+  const records = await term.records({ type: 'unmerge', record: 'rs1' });
   expect(clashesBetween(records[2], records[3])).toEqual([{ column, field: 'uploaded', counts: 70, other: 41.25 }]);
   await term.upload([entry('Wrong File', '999')]);
   await term.upload(ROSTER);

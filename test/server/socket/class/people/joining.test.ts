@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { LIMITS } from '#server/limits/limits.ts';
 import { newToken } from '#server/system/random-ids.ts';
+import { PIN } from '../../../../support/by-name.ts';
 import { instructorAt, LiveStudent, type LiveInstructor } from '../../../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../../../support/live-server.ts';
 
@@ -21,7 +22,7 @@ afterEach(async () => {
 async function attend(count: number, nameOf: (i: number) => string, tokenOf: () => string = newToken) {
   const line = new LiveStudent(server.origin, 'the line of a school');
   const asked = Array.from({ length: count }, (_, i) =>
-    line.request('attend', { code, name: nameOf(i), token: tokenOf() }),
+    line.request('attend', { code, name: nameOf(i), token: tokenOf(), newPin: PIN }),
   );
   const counts: Record<string, number> = {};
   for (const answer of await Promise.all(asked)) {
@@ -53,8 +54,8 @@ test('refused and repeated joins do not count against the class’s rate limit',
   expect(await attend(1, () => 'Bea')).toEqual({ in: 1 });
 });
 
-test('concurrent joins with one name make one student, and so do concurrent joins with one token', async () => {
-  expect(await attend(3, () => 'Ann')).toEqual({ in: 3 });
+test('of people who race for one name only the first gets it, and concurrent joins with one token make one student', async () => {
+  expect(await attend(3, () => 'Ann')).toEqual({ in: 1, 'enter-pin': 2 });
   const token = newToken();
   expect(
     await attend(
@@ -83,7 +84,7 @@ test('joining and leaving repeatedly is rate-limited, but an existing member nev
   const restless = new LiveStudent(server.origin, 'restless');
   expect(await restless.attend(code, 'Bea')).toMatchObject({ ok: true });
   await restless.request('study', { id: restless.newId(), command: { type: 'leave' } });
-  expect(await restless.request('attend', { code, name: 'Bea', token: newToken() })).toMatchObject({
+  expect(await restless.request('attend', { code, name: 'Cy', token: newToken(), newPin: PIN })).toMatchObject({
     code: 'too-many',
   });
   expect(

@@ -6,6 +6,7 @@ import type { RosterEntry } from '#shared/class/people/roster/roster.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { attendByName } from '../../../../support/by-name.ts';
 import { instructorAt, LiveStudent, type LiveInstructor } from '../../../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../../../support/live-server.ts';
 
@@ -35,8 +36,10 @@ const ROSTER = [entry('王伟', '001', 'one@x.edu'), entry('王伟', '002', 'two
 const upload = (students: readonly RosterEntry[], only = false) =>
   instructor.request('roster', { students: [...students], only });
 const stranger = () => new LiveStudent(server.origin, 'stranger');
-const attend = (name: string, said: Omit<SelfIdentification, 'name'> = {}) =>
-  stranger().request('attend', { code, name, token: newToken(), ...said });
+function attend(name: string, said: Omit<SelfIdentification, 'name'> = {}) {
+  const line = stranger();
+  return attendByName((request) => line.request('attend', request), { code, name, token: newToken(), ...said });
+}
 
 async function desk() {
   const answer = await instructor.request('enterClass', { code, token: instructor.token });
@@ -93,10 +96,11 @@ describe('with a roster', () => {
     },
   );
 
-  test('a namesake’s new device goes to their own entry, and cannot become a third student', async () => {
+  test('a namesake’s new browser goes to their own entry, although both have the same PIN', async () => {
     await bothJoin();
-    expect(await attend('王伟', { identifier: '001', namesake: true })).toMatchObject({ provisional: true });
-    expect(await pseudonyms()).toEqual([['s2', 's3'], ['s1'], []]);
+    const { token } = await attend('王伟', { identifier: '001' });
+    expect(await stranger().enterClass(code, token)).toMatchObject({ class: { student: 's2' } });
+    expect(await pseudonyms()).toEqual([['s2'], ['s1'], []]);
   });
 
   test('the replies to a join do not reveal whether an id belongs to another student', async () => {
@@ -120,12 +124,12 @@ describe('with a roster', () => {
     expect((await matched())[1]).toEqual(['王伟 (2)', '002']);
   });
 
-  test('a strict roster of names admits as many namesakes as it lists', async () => {
+  test('a strict roster of names gives each namesake an entry, and any further one is off the roster', async () => {
     await upload([entry('Li'), entry('Li')], true);
     await attend('Li');
     expect(await attend('Li', { namesake: true })).toMatchObject({ ok: true });
-    expect(await attend('Li', { namesake: true })).toMatchObject({ code: 'not-on-roster' });
-    expect((await desk()).students.map(({ listed }) => listed)).toEqual([true, true]);
+    expect(await attend('Li', { namesake: true })).toMatchObject({ name: 'Li (3)' });
+    expect((await desk()).students.map(({ listed }) => listed)).toEqual([true, true, false]);
   });
 
   test.each(['Sean O’Dell', 'sean odell', 'O`Dell, Sean', 'Ｓｅａｎ　Ｏ＇Ｄｅｌｌ'])(
@@ -180,11 +184,11 @@ describe('with a roster', () => {
 });
 
 describe('without a roster', () => {
-  test('somebody else with a taken name gets a number, and can type that name on another device', async () => {
+  test('somebody else with a taken name gets a number, and can type that name in another browser', async () => {
     await attend('Ann');
     expect(await attend('Ann', { namesake: true })).toMatchObject({ ok: true, name: 'Ann (2)' });
-    await attend('Ann (2)');
-    expect(await pseudonyms()).toEqual([['s1'], ['s2', 's3']]);
+    const { token } = await attend('Ann (2)');
+    expect(await stranger().enterClass(code, token)).toMatchObject({ class: { student: 's2' } });
   });
 
   test('a namesake in a room outside a class gets a number too', async () => {
@@ -196,38 +200,14 @@ describe('without a roster', () => {
   });
 });
 
-describe('in assignments', () => {
-  const attempt = (name: string, said: Omit<SelfIdentification, 'name'> & { returning?: boolean } = {}) =>
-    stranger().request('attempt', { code, assignment: 1, name, role: 'P1', token: newToken(), ...said });
-  async function attempts() {
-    const answer = await instructor.request('results', { assignment: 1 });
-    return answer.ok ? answer.attempts : [];
+test('namesakes on the roster have their own attempts at a lesson', async () => {
+  await instructor.rule({ type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null });
+  await upload(ROSTER);
+  for (const identifier of ['002', '001', 'two@x.edu']) {
+    const { token } = await attend('王伟', { identifier });
+    await stranger().request('attempt', { code, assignment: 1, role: 'P1', token });
   }
-
-  beforeEach(async () => {
-    await instructor.rule({ type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null });
-  });
-
-  test('namesakes on the roster have their own attempts', async () => {
-    await upload(ROSTER);
-    expect(await attempt('王伟')).toMatchObject({ code: 'which-student' });
-    for (const identifier of ['002', '001']) await attempt('王伟', { identifier, returning: false });
-    expect(await attempt('王伟', { identifier: 'two@x.edu', returning: false })).toMatchObject({ code: 'name-taken' });
-    await attempt('王伟', { identifier: 'two@x.edu', returning: true });
-    await restart();
-    expect((await matched(await attempts())).map(([, id]) => id).slice(0, 2)).toEqual(['002', '001']);
-    expect(await pseudonyms()).toEqual([['p2'], ['p1', 'p3'], []]);
-  });
-
-  test('without a roster, a known name is refused until the student says they are returning or a namesake', async () => {
-    await attempt('Ann', { returning: false });
-    expect(await attempt('Ann', { returning: false })).toMatchObject({ code: 'name-taken' });
-    expect(await attempt('Ann', { namesake: true })).toMatchObject({ number: 1, name: 'Ann (2)' });
-    await attempt('Ann (2)');
-    await attempt('Ann');
-    expect(await pseudonyms()).toEqual([
-      ['p1', 'p4'],
-      ['p2', 'p3'],
-    ]);
-  });
+  await restart();
+  const { attempts } = await instructor.request('results', { assignment: 1 });
+  expect((await matched(attempts)).map(([, id]) => id)).toEqual(['002', '001']);
 });

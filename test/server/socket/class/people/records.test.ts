@@ -29,6 +29,9 @@ async function meet(answers: Record<string, readonly boolean[]>): Promise<string
   return tokens;
 }
 
+const signIn = (secret: string, token = newToken()) =>
+  term.phone.request('signIn', { code: term.code, token, by: { kind: 'link', secret } });
+
 /** All personal data in the store. */
 async function stored(): Promise<string> {
   const streams = [...(await term.store.idleSince(Infinity)), `roster/${term.code}`];
@@ -36,10 +39,11 @@ async function stored(): Promise<string> {
 }
 
 test('for merged students who are not on the roster, the dashboard is told the name of the merged record', async () => {
-  await term.attend('Rob');
+  await term.browserOf({ name: 'Rob' });
   await term.attend('Robert');
   await term.records({ type: 'merge', from: await term.recordOf('Robert'), into: await term.recordOf('Rob') });
-  expect((await term.desk()).students.map(({ recordName }) => recordName)).toEqual([undefined, 'Rob']);
+  await term.enter(await term.attend('Rob'));
+  expect((await term.desk()).students.map(({ recordName }) => recordName)).toEqual(['Rob']);
 });
 
 test('the dashboard is told which students were merged into another record, until that is undone', async () => {
@@ -59,8 +63,8 @@ test.each(['lee robert', '001'])(
   async (typed) => {
     await term.upload([ROBERT]);
     expect(JSON.stringify(await term.enter(await term.attend(typed)))).not.toContain('Robert Lee');
-    const link = await term.signIn(await term.recordOf('Robert Lee'));
-    expect((await term.enter(link)).name).toBe('Robert Lee');
+    const token = await term.signIn(await term.recordOf('Robert Lee'));
+    expect((await term.enter(token)).name).toBe('Robert Lee');
   },
 );
 
@@ -68,8 +72,8 @@ test('a personal link leaves the name that the instructor has given a student', 
   await term.upload([ROBERT]);
   await term.attend('robert lee');
   accepted(await term.instructor.request('nameStudent', { student: 's1', name: 'Bobby' }));
-  const link = await term.signIn(await term.recordOf('Robert Lee'));
-  expect((await term.enter(link)).name).toBe('Bobby');
+  const token = await term.signIn(await term.recordOf('Robert Lee'));
+  expect((await term.enter(token)).name).toBe('Bobby');
 });
 
 describe('merging student records', () => {
@@ -108,31 +112,10 @@ describe('merging student records', () => {
     } as const;
     expect(await term.instructor.request('records', { command })).toMatchObject({ code: 'both-listed' });
   });
-
-  test('keeps the finished worksheet and flags the cell, even if the abandoned one is resumed', async () => {
-    await term.homework(1, { name: 'Robert Lee' }, [false]);
-    await term.records({ type: 'merge', from: await term.recordOf('Bob'), into: await term.recordOf('Robert Lee') });
-    expect((await term.table())[0]?.[3]).toBe(100);
-    await term.homework(1, { name: 'Robert Lee' }, NONE);
-    expect([(await term.table())[0]?.[3], (await term.desk()).flagged]).toEqual([
-      100,
-      [{ record: 'r1', name: 'Robert Lee', column: 'homework_1' }],
-    ]);
-  });
-
-  test('splitting gives one name a record of its own', async () => {
-    await term.records({ type: 'split', who: 's1' });
-    expect((await term.table()).map((row) => row.slice(0, 2))).toEqual([
-      ['Robert Lee', 'missing'],
-      ['Ann Wu', 'missing'],
-      ['Robert Lee', 100],
-      ['Bob', 'unassigned'],
-    ]);
-  });
 });
 
 test.each(['001', 'LEE@x.edu', 'lee, robert'])(
-  'a student who returns as %s on another device works in the same record',
+  'a student who returns as %s in another browser works in the same record',
   async (name) => {
     await term.upload([ROBERT]);
     await term.assign();
@@ -141,19 +124,6 @@ test.each(['001', 'LEE@x.edu', 'lee, robert'])(
     expect(await term.table()).toEqual([['Robert Lee', 100]]);
   },
 );
-
-test('a namesake from the meeting is asked which one they are before their first homework', async () => {
-  await term.attend('Ann');
-  const as = newToken();
-  accepted(await term.phone.request('attend', { code: term.code, name: 'Ann', token: as, namesake: true }));
-  await term.assign();
-  expect(await term.begin(1, { name: 'Ann', returning: false })).toMatchObject({ params: { names: 'Ann\nAnn (2)' } });
-  await term.homework(1, { as }, ALL);
-  expect(await term.table()).toEqual([
-    ['Ann', 'pending'],
-    ['Ann (2)', 100],
-  ]);
-});
 
 describe('the roster', () => {
   test('matches students who joined before it was uploaded, and adding a section keeps everyone', async () => {
@@ -224,19 +194,20 @@ describe('leaving and deleting', () => {
     const link = await term.linkOf(record);
     await term.records({ type: 'adjust', record, columns: ['meeting_1'], adjustment: { note: 'In hospital' } });
     await term.teach({ type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null });
-    const wish = { code: term.code, assignment: 2, as: link, role: 'P1', token: newToken() } as const;
+    const wish = { code: term.code, assignment: 2, role: 'P1', token } as const;
     const room = accepted(await term.phone.request('attempt', wish)).code;
     await term.records({ type: 'delete', record });
     await eventually(async () => (await term.store.read(`room/${room}`)).length === 0, 'the deletion');
     await term.restart();
     expect(await stored()).not.toMatch(new RegExp(`Robert|lee@|hospital|${link}`));
+    expect((await stored()).match(/salt/g), 'only Ann’s PIN is left').toHaveLength(1);
     expect(await term.table()).toEqual([['Ann Wu', 100, 'pending', 'pending']]);
     const { instructor } = term;
     expect(Object.keys(accepted(await instructor.request('marks', { scope: { meeting: 1 } })).marks)).toEqual(['s2']);
     expect(await instructor.request('evidence', { scope: { meeting: 1 }, who: 's1' })).toMatchObject({ evidence: [] });
     expect(await instructor.request('results', { assignment: 1 })).toMatchObject({ worksheets: [] });
     expect(await instructor.request('results', { assignment: 2 })).toMatchObject({ attempts: [] });
-    expect(await term.phone.request('signIn', { code: term.code, link })).toMatchObject({ code: 'bad-personal-link' });
+    expect(await signIn(link)).toMatchObject({ code: 'bad-personal-link' });
   });
 
   test('the remove command deletes a student, and their homework too', async () => {
@@ -250,8 +221,6 @@ describe('leaving and deleting', () => {
 describe('personal links', () => {
   let record: string;
   let link: string;
-  const signIn = (secret: string) => term.phone.request('signIn', { code: term.code, link: secret });
-  const open = (token: string) => term.phone.request('worksheet', { code: term.code, assignment: 1, token });
 
   beforeEach(async () => {
     await term.upload([ROBERT, ANN]);
@@ -266,8 +235,10 @@ describe('personal links', () => {
     await term.upload([ANN, { ...ROBERT, name: 'Robert J. Lee' }]);
     await term.restart();
     expect(await term.linkOf(record)).toBe(link);
-    expect(await signIn(link)).toMatchObject({ token: link });
-    expect(await term.enter(link)).toMatchObject({ student: 's1', name: 'Robert Lee' });
+    const token = newToken();
+    accepted(await signIn(link, token));
+    expect(await term.enter(token)).toMatchObject({ student: 's1', name: 'Robert Lee' });
+    expect(term.phone.desk).not.toHaveProperty('lockedOut');
     expect(JSON.stringify([await term.desk(), await term.book(), await term.records()])).not.toContain(link);
   });
 
@@ -280,34 +251,6 @@ describe('personal links', () => {
     expect(await term.linkOf(await term.recordOf('Robert Lee'))).toBe(link);
     await term.upload([]);
     expect(await stored()).not.toMatch(/Robert|Ann/);
-  });
-
-  test('stop working everywhere once replaced', async () => {
-    accepted(await signIn(link));
-    const sheet = await term.homework(1, { as: link }, [true]);
-    await term.records({ type: 'replace-link', record });
-    expect(await signIn(link)).toMatchObject({ code: 'bad-personal-link' });
-    expect(await term.phone.enterClass(term.code, link)).toMatchObject({ code: 'bad-token' });
-    expect(await term.begin(1, { as: link })).toMatchObject({ code: 'bad-token' });
-    expect(await open(sheet)).toMatchObject({ code: 'bad-token' });
-    await term.homework(1, { as: await term.linkOf(record) }, [true, true]);
-    expect((await term.table())[0]).toEqual(['Robert Lee', 100]);
-  });
-
-  test('can be required, so that typing a classmate’s name gives no access to their homework or marks', async () => {
-    const sheet = await term.homework(1, { name: 'Robert Lee' }, []);
-    const token = await term.attend('Robert Lee');
-    await term.teach({ type: 'require-links', on: true });
-    expect(await open(sheet)).toMatchObject({ code: 'bad-token' });
-    for (const said of [{ name: 'Robert Lee' }, { as: token }])
-      expect(await term.begin(1, said)).toMatchObject({ code: 'link-required' });
-    expect(await term.phone.request('ownTerm', {})).toMatchObject({ code: 'link-required' });
-    expect(await term.phone.request('evidence', { scope: { assignment: 1 }, who: 'p1' })).toMatchObject({ ok: false });
-    await term.homework(1, { as: link }, ALL);
-    await term.enter(accepted(await signIn(link)).token);
-    const { gradebook } = accepted(await term.phone.request('ownTerm', {}));
-    expect(gradebook.rows).toMatchObject([{ marks: [{ understanding: 100 }] }]);
-    expect(JSON.stringify(gradebook)).not.toMatch(/Ann|lee@|"001"/);
   });
 });
 
@@ -352,13 +295,10 @@ describe('overrides, excusals and extensions', () => {
     expect((await term.table())[1]?.[2]).toBe(0);
     await term.records({ type: 'adjust', record, columns: ['homework_1'], adjustment: { until: term.now + DAY } });
     expect((await term.table())[1]?.[2]).toBe('pending');
-    expect(await term.begin(1, { as: await term.deviceOf('Robert Lee') })).toMatchObject({ code: 'assignment-closed' });
-    const card = await term.phone.request('assignment', {
-      code: term.code,
-      assignment: 1,
-      as: await term.linkOf(record),
-    });
-    expect(card).toMatchObject({ assignment: { open: true, until: term.now + DAY, name: 'Ann Wu' } });
+    const cardOf = async (name) =>
+      term.phone.request('assignment', { code: term.code, assignment: 1, as: await term.attend(name) });
+    expect(await cardOf('Robert Lee')).toMatchObject({ assignment: { open: false } });
+    expect(await cardOf('Ann Wu')).toMatchObject({ assignment: { open: true, until: term.now + DAY, name: 'Ann Wu' } });
     await term.homework(1, { name: 'Ann Wu' }, ALL);
     expect((await term.table())[1]?.[2]).toBe(100);
   });

@@ -1,73 +1,65 @@
-/** A whole class joins again from new devices, as it does when the server's address has changed. */
+/** Students change browsers, or are merged, while their class is at its battles. */
 import { expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
 import { BattleClass } from '../../../../support/battle-class.ts';
+import { PIN } from '../../../../support/by-name.ts';
 
-/** Its students have lost their connections, and with them their tokens. */
-async function strandedClass(size, prepare = async (_) => {}) {
+async function battles(size) {
   const live = await BattleClass.open('rejoining');
   await live.arrive(size, 'idle');
-  await prepare(live);
-  for (const person of live.people) live.disconnect(person);
-  /** Joins on a new device, which stays connected. */
+  await live.next();
+  await live.pass(5);
+  /** Comes back in a new browser, which stays connected. */
   async function rejoin({ name }) {
     const line = live.server.connect();
     const token = newToken();
-    await line.ask('attend', { code: live.code, name, token });
-    await line.ask('enterClass', { code: live.code, token });
+    await line.ask('attend', { code: live.code, name, token, pin: PIN });
+    const { place } = (await line.ask('enterClass', { code: live.code, token })).class;
+    const { room } = await line.ask('enter', { code: place.room, token, session: null, have: 0 });
     await live.pass(1);
-    return token;
+    return { place, seat: room.you.seat };
   }
-  return { live, rejoin };
+  /** How many people the rooms have, apart from their host. */
+  const members = () => live.rooms.reduce((sum, { state }) => sum + state.members.size - 1, 0);
+  return { live, rejoin, members };
 }
 
-test('thirty students are back in their own records with nobody doing anything, and nothing is flagged', async () => {
-  const { live, rejoin } = await strandedClass(30, (one) => one.next());
-  for (const person of live.people) await rejoin(person);
-  const { gradebook } = await live.desk.ask('gradebook', {});
-  expect(gradebook.rows.map(({ name, aliases }) => [name, aliases.length])).toEqual(
-    live.people.map(({ name }) => [name, 2]),
-  );
-  const { students, absent, flagged } = live.desk.view;
-  expect(students.slice(-30).map(({ record, place }) => [record, place !== null])).toEqual(
-    live.people.map(({ student }) => [`r${student}`, true]),
-  );
-  expect([absent, flagged]).toEqual([[], undefined]);
+test('a class that changes phones in a battle keeps its seats and games, and nobody is listed twice or as offline', async () => {
+  const { live, rejoin, members } = await battles(12);
+  const sessions = () => live.rooms.map(({ state }) => state.session);
+  const before = sessions();
+  for (const person of live.people) {
+    const place = live.placeOf(person);
+    live.disconnect(person);
+    expect(await rejoin(person)).toEqual({ place, seat: place.seat });
+  }
+  const { students, absent, unclear } = live.desk.view;
+  expect(students.map(({ name, is }) => [name, is])).toEqual(live.people.map(({ name }) => [name, 'here']));
+  expect([absent, unclear, members(), sessions()]).toEqual([[], undefined, 12, before]);
 });
 
-test('at the next meeting, each student is listed once, whether absent or present', async () => {
-  const { live, rejoin } = await strandedClass(3);
-  const tokens = [];
-  for (const person of live.people) tokens.push(await rejoin(person));
-  await live.next();
-  await live.teach({ type: 'next-meeting', from: 1 });
-  await live.server.connect().ask('enterClass', { code: live.code, token: tokens[0] });
-  await live.pass(1);
-  const { students, absent } = live.desk.view;
-  expect([students, absent].map((all) => all.map(({ record }) => record))).toEqual([['rs1'], ['rs2', 'rs3']]);
+test('two students who are merged in a battle have the seat of the one who stays, also after a restart', async () => {
+  const { live, rejoin, members } = await battles(8);
+  const [stays, goes] = [live.people[0], live.people[7]];
+  const place = live.placeOf(stays);
+  await live.desk.ask('records', { command: { type: 'merge', from: 'rs8', into: 'rs1' } });
+  live.disconnect(goes);
+  for (const server of ['running', 'restarted']) {
+    await live.pass(2);
+    const { students, absent } = live.desk.view;
+    const own = [...students, ...absent].filter(({ record }) => record === 'rs1');
+    expect([own, members()], server).toMatchObject([[{ student: 's1', place }], 7]);
+    expect(await rejoin(stays)).toEqual({ place, seat: place.seat });
+    await live.restart();
+  }
 });
 
-test.each(['before', 'during'])(
-  'a student who pairs her laptop %s the battles, and leaves both devices open, has one seat',
-  async (when) => {
-    const live = await BattleClass.open('one seat');
-    const [phone] = await live.arrive(3, 'idle');
-    const laptop = { ...phone, student: 's4', token: newToken(), received: [] };
-    live.people.push(laptop);
-    live.connect(laptop);
-    await live.pass(2);
-    if (when === 'during') await live.next();
-    const ask = (name, fields) => live.server.connect().ask(name, { code: live.code, ...fields });
-    const { pin } = await ask('offerPin', { token: phone.token });
-    expect(await ask('pair', { token: laptop.token, pin })).toMatchObject({ ok: true });
-    await live.pass(2);
-    if (when === 'before') await live.next();
-    await live.pass(5);
-    const seated = live.desk.view.students.filter(({ record, place }) => record === 'rs1' && place !== null);
-    expect(seated).toHaveLength(1);
-    for (const { token } of [phone, laptop])
-      expect((await ask('enterClass', { token })).class).toMatchObject({ place: seated[0].place });
-    const members = live.rooms.flatMap(({ state }) => [...state.members.values()]);
-    expect(members.length - live.rooms.length, 'the people in the rooms, apart from their host').toBe(3);
-  },
-);
+test('a student who is merged into a name that has no seat keeps her own', async () => {
+  const { live, rejoin, members } = await battles(3);
+  const place = live.placeOf(live.people[0]);
+  const atHome = { code: live.code, name: 'Ana', token: newToken(), newPin: PIN, fromHome: true };
+  await live.server.connect().ask('attend', atHome);
+  await live.desk.ask('records', { command: { type: 'merge', from: 'rs1', into: 'rs4' } });
+  live.disconnect(live.people[0]);
+  expect([await rejoin({ name: 'Ana' }), members()]).toEqual([{ place, seat: place.seat }, 3]);
+});

@@ -14,16 +14,13 @@ const listOf = (sections) =>
 const ROSTER = listOf({ Ann: 'A', Al: 'A', Bo: 'B', Bea: 'B' });
 
 let term: TermClass;
-let links: Record<string, string>;
+let tokens: Record<string, string>;
 beforeEach(async () => {
   term = await TermClass.open();
   await term.upload(ROSTER);
   await plan({ kind: 'ticket' });
-  links = {};
-  for (const { name, record } of await term.records()) {
-    links[name] = await term.linkOf(record);
-    accepted(await term.phone.request('signIn', { code: term.code, link: links[name] }));
-  }
+  tokens = {};
+  for (const { name, record } of await term.records()) tokens[name] = await term.signIn(record);
 });
 afterEach(() => term.close());
 
@@ -36,7 +33,7 @@ function go(to: number) {
   term.now += 60_000;
   return term.teach({ type: 'go', from: to - 1, to });
 }
-const sitIn = (name: string) => term.phone.request('enterClass', { code: term.code, token: links[name], sitIn: true });
+const sitIn = (name: string) => term.phone.request('enterClass', { code: term.code, token: tokens[name], sitIn: true });
 const sectionsOf = async () => (await term.records()).map(({ section }) => section);
 const cells = async () => Object.fromEntries((await term.table()).map(([name, ...rest]) => [name, rest]));
 const marksOf = async (meeting: number) => accepted(await term.instructor.request('marks', { scope: { meeting } }));
@@ -46,11 +43,11 @@ async function meet(meeting: number, section: string, answers: Record<string, bo
   await go(1);
   for (const [name, own] of Object.entries(answers)) {
     await sitIn(name);
-    await term.ticket(links[name], own);
-    await term.study(links[name], { type: 'pose' });
-    const { current } = (await term.enter(links[name])).quiz;
+    await term.ticket(tokens[name], own);
+    await term.study(tokens[name], { type: 'pose' });
+    const { current } = (await term.enter(tokens[name])).quiz;
     if (current.question.text)
-      await term.study(links[name], { type: 'pick', question: current.id, option: current.question.options[1].id });
+      await term.study(tokens[name], { type: 'pick', question: current.id, option: current.question.options[1].id });
   }
   await go(2);
 }
@@ -148,14 +145,14 @@ test('a section that is weeks behind gets the same agenda and gradebook column, 
 
 test('a section that has not met sees no question, and one that skips the exit ticket is not given 0', async () => {
   await plan({ kind: 'vote', question: QUESTION });
-  await term.enter(links.Bo);
+  await term.enter(tokens.Bo);
   await term.hold(1, 'A');
   await go(1);
-  const { options } = (await term.enter(links.Ann)).discussion.question;
-  await term.study(links.Ann, { type: 'vote', discussion: 1, option: options[0].id });
+  const { options } = (await term.enter(tokens.Ann)).discussion.question;
+  await term.study(tokens.Ann, { type: 'vote', discussion: 1, option: options[0].id });
   term.now += 60_000;
   await term.teach({ type: 'advance-discussion', discussion: 1, stage: 'revealed', skip: true });
-  const view = await term.enter(links.Bo);
+  const view = await term.enter(tokens.Bo);
   const work = accepted(await term.phone.request('evidence', { scope: { meeting: 1 }, who: view.student }));
   expect(view).toMatchObject({ absent: true, guestOf: 'A' });
   expect(JSON.stringify([view, work])).not.toContain(QUESTION.text);
@@ -170,7 +167,7 @@ test('a section whose exit ticket was excluded stays ungraded after another sect
   await term.hold(1, 'A');
   await go(1);
   await sitIn('Ann');
-  await term.ticket(links.Ann, WRONG);
+  await term.ticket(tokens.Ann, WRONG);
   await term.teach({ type: 'count-activity', activity: 'ticket', on: false });
   await meet(1, 'B', { Bo: RIGHT });
   expect(await cells()).toEqual({ Ann: ['ungraded'], Al: ['ungraded'], Bo: [100], Bea: ['missing'] });
@@ -207,11 +204,10 @@ test('a section’s deadline may be earlier or later than the class’s, and sur
   await term.teach({ type: 'rename-section', section: 'B', to: 'Thursday' });
   await term.records({ type: 'adjust', record: 'r2', columns: ['homework_1'], adjustment: { until: day(4) } });
   term.now = day(1.5);
-  expect(await term.begin(1, { as: links.Ann })).toMatchObject({ code: 'assignment-closed' });
-  await term.homework(1, { name: 'Ann' }, RIGHT);
+  expect(await term.begin(1, { as: tokens.Ann })).toMatchObject({ code: 'assignment-closed' });
   term.now = day(2.5);
-  expect((await term.enter(links.Bo)).homework).toMatchObject([{ until: day(3) }]);
-  await term.homework(1, { as: links.Bo }, RIGHT);
+  expect((await term.enter(tokens.Bo)).homework).toMatchObject([{ until: day(3) }]);
+  await term.homework(1, { as: tokens.Bo }, RIGHT);
   expect(await cells()).toEqual({ Ann: ['missing'], Al: ['pending'], Bo: [100], Bea: ['pending'] });
 });
 
@@ -252,7 +248,7 @@ test('an assistant sees students who are not on the roster if they attended the 
   const assistant = await assistantOf('B');
   const seen = async () => (await assistant.request('gradebook', {})).gradebook.rows.map(({ name }) => name);
   await term.hold(1, 'B');
-  links.Fin = await term.attend('Fin');
+  tokens.Fin = await term.attend('Fin');
   expect(await seen()).toEqual(['Bo', 'Bea', 'Fin']);
   await meet(1, 'B', { Fin: RIGHT, Ann: RIGHT });
   await term.hold(1, 'A');
@@ -261,7 +257,7 @@ test('an assistant sees students who are not on the roster if they attended the 
 });
 
 test('a student’s view says whether their exit ticket from an earlier sitting of the same meeting counts', async () => {
-  const hasTicket = async (name) => 'earlierTicket' in (await term.enter(links[name]));
+  const hasTicket = async (name) => 'earlierTicket' in (await term.enter(tokens[name]));
   await meet(1, 'A', { Bo: WRONG, Bea: [] });
   expect(await hasTicket('Bo')).toBe(false);
   await term.hold(1, 'B');
@@ -292,13 +288,13 @@ test.each(['spreadsheet', 'moodle', 'canvas'])(
 
 test('the homework page says that a meeting is under way only to the section that is meeting', async () => {
   await term.assign();
-  const sheets = [await term.homework(1, { as: links.Al }, []), await term.homework(1, { as: links.Bea }, [])];
+  const sheets = [await term.homework(1, { as: tokens.Al }, []), await term.homework(1, { as: tokens.Bea }, [])];
   await term.hold(1, 'A');
   await go(1);
   const isOn = async (as?: string) =>
     accepted(await term.phone.request('assignment', { code: term.code, assignment: 1, as })).assignment.meetingOn ===
     true;
-  expect(await Promise.all([links.Ann, links.Bo, ...sheets, undefined].map(isOn))).toEqual([
+  expect(await Promise.all([tokens.Ann, tokens.Bo, ...sheets, undefined].map(isOn))).toEqual([
     true,
     false,
     true,
@@ -332,12 +328,11 @@ test('correcting a sitting’s section marks students who entered as present, bu
   async function enter(name, rest = {}) {
     const phone = new LiveStudent(term.origin, name);
     onTestFinished(() => phone.close());
-    accepted(await phone.request('enterClass', { code: term.code, token: links[name], ...rest }));
+    accepted(await phone.request('enterClass', { code: term.code, token: tokens[name], ...rest }));
   }
   const present = async () => (await term.desk()).students.map(({ name }) => name);
   await term.upload([...ROSTER, ...listOf({ Abe: 'A' })]);
-  links.Abe = await term.linkOf(await term.recordOf('Abe'));
-  accepted(await term.phone.request('signIn', { code: term.code, link: links.Abe }));
+  tokens.Abe = await term.signIn(await term.recordOf('Abe'));
   await enter('Ann');
   await enter('Abe', { attended: 0 });
   await term.teach({ type: 'label-sitting', sitting: 1, section: 'B' });

@@ -69,9 +69,9 @@ test.each(['revocation', 'deletion'])(
 );
 
 test('an assistant cannot host an attempt at homework', async () => {
-  const { term, invite } = await teamClass();
+  const { term, tokens, invite } = await teamClass();
   await term.teach({ type: 'assign', lesson: crossingLesson.id, own: false, title: null, until: null });
-  const attempt = { code: term.code, assignment: 2, name: 'Ada', token: newToken(), role: crossingLesson.seats[0] };
+  const attempt = { code: term.code, assignment: 2, token: tokens[0], role: crossingLesson.seats[0] };
   const { code } = accepted(await term.phone.request('attempt', attempt));
   expect(await enter(await invite('Tam', 'marker'), code)).toMatchObject({ code: 'bad-token' });
   accepted(await enter(await invite('Uma', 'co-instructor'), code));

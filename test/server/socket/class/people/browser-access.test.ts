@@ -1,6 +1,6 @@
 /**
- * Every request that a student may send, from each kind of device under Ana's name. Her own device has done homework 1, the
- * instructor has written a note, and Ben has done homework too.
+ * Every request that a student may send, from each kind of browser that is or was Ana's. She has done homework 1, the
+ * instructor has written her a note, and Ben has done homework too.
  */
 import { expect, test } from 'vitest';
 import { checkAccess } from '#server/socket/access.ts';
@@ -8,6 +8,7 @@ import { newToken } from '#server/system/random-ids.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { requestSchemas } from '#shared/wire/schemas.ts';
+import { PIN } from '../../../../support/by-name.ts';
 import { deviceClass, NOTE, RIGHT } from '../../../../support/device-class.ts';
 import { LiveStudent } from '../../../../support/live-class.ts';
 import { WELL_FORMED } from '../../../../support/hostile.ts';
@@ -15,44 +16,39 @@ import { accepted } from '../../../../support/term-class.ts';
 
 const ANA = 'Ana García';
 
-/** How each kind of device comes about. `first` is the token of Ana's first device. */
-const DEVICES = {
+/** How each kind of browser comes about. `first` is the token of the one with which Ana joined. */
+const BROWSERS = {
   first: ({ first }) => first,
-  paired: ({ term, first }) => term.pair(first),
-  approved: ({ term, first }) => term.records({ type: 'approve', who: 's1' }).then(() => first),
-  link: ({ term }) => term.signIn('r1'),
-  pairedWithLink: async ({ term }) => term.pair(await term.signIn('r1')),
-  unansweredLink: ({ term }) => term.linkOf('r1'),
-  unknown: async ({ join }) => (await join(ANA)).token,
-  pairedWithUnknown: async ({ term, join }) => term.pair((await join(ANA)).token),
-  letIn: async ({ term, join }) => {
-    await term.teach({ type: 'lock', on: true });
-    const { token } = await join(ANA);
-    await term.records({ type: 'let-in', students: ['s2'] });
-    await term.teach({ type: 'lock', on: false });
-    await term.restart();
+  second: ({ term }) => term.attend(ANA),
+  verified: ({ term }) => term.signIn('r1'),
+  bareLink: ({ term }) => term.linkOf('r1'),
+  wrongPin: async ({ join }) => {
+    const token = newToken();
+    await join(ANA, { token, pin: '480517' });
     return token;
   },
-  settled: async ({ term, join, settle }) => {
-    const { token } = await join(ANA);
-    await term.homework(1, { as: token }, [false]);
-    await settle('r1', 'homework_1');
-    await term.restart();
-    return token;
+  signedOut: ({ ask, first }) => ask('revokeToken', { token: first }).then(() => first),
+  beforeNewPin: async ({ term, ask, first }) => {
+    await ask('setPin', { token: await term.attend(ANA), pin: '480517' });
+    return first;
   },
-  signedOut: async ({ term, first }) => {
-    const token = await term.pair(first);
-    await term.study(token, { type: 'leave', keep: true });
+  beforeVerification: ({ term, first }) => term.signIn('r1').then(() => first),
+  beforeNewLink: ({ term, first }) => term.records({ type: 'replace-link', record: 'r1' }).then(() => first),
+  beforeLeaving: async ({ term, first }) => {
+    await term.study(first, { type: 'leave', keep: true });
+    await term.attend(ANA);
+    return first;
+  },
+  mergedAway: async ({ term }) => {
+    const token = await term.attend('Annie');
+    await term.records({ type: 'merge', from: 'rs3', into: 'r1' });
     return token;
   },
   stranger: () => newToken(),
 };
 
-const PROVEN = ['approved', 'link', 'pairedWithLink'];
-const OWN = ['first', 'paired', ...PROVEN];
-const APART = ['unknown', 'pairedWithUnknown', 'letIn', 'settled'];
-const IN = [...OWN, ...APART];
-const ALL = Object.keys(DEVICES);
+const IN = ['first', 'second', 'verified'];
+const ALL = Object.keys(BROWSERS);
 const NONE = [];
 
 const HOMEWORK_1 = { assignment: 1 };
@@ -71,9 +67,8 @@ const NOTHING_TO_DO = [
   'not-your-act',
 ];
 
-/** The request or `study` command, its fields, and the devices that are served. Those that change the device come last. */
-function table({ code, token, room, sheet, attempt, pin }) {
-  const as = token;
+/** The request or `study` command, its fields, and the browsers that are served. Those that change the browser come last. */
+function table({ code, token, room, attempt }) {
   const act = (type) => ({ id: newToken(), command: { type } });
   return [
     ['look', { code }, ALL],
@@ -81,19 +76,17 @@ function table({ code, token, room, sheet, attempt, pin }) {
     ['openClass', { token: newToken() }, ALL],
     ['join', { code: room, name: ANA }, NONE],
     ['recover', { code, token, passphrase: 'a wrong guess' }, NONE],
-    ['revokeToken', { code, token }, ALL],
     ['beginSignIn', { to: 'http://127.0.0.1/' }, NONE],
     ['finishSignIn', { flow: token, response: '' }, NONE],
-    ['accountLink', { code, proof: token }, NONE],
     ['accountClasses', { proof: token }, NONE],
     ['beginLaunch', { issuer: 'forged', loginHint: '1' }, NONE],
     ['finishLaunch', { flow: token, state: '', idToken: token }, NONE],
     ['enterCourse', { code, proof: token }, NONE],
-    ['signIn', { code, link: token, preview: true }, ['link', 'unansweredLink']],
+    ['signIn', { code, token, by: { kind: 'link', secret: token }, preview: true }, ['bareLink']],
     ['enterClass', { code, token }, IN],
     ['ownTerm', {}, IN],
-    ['evidence', { scope: HOMEWORK_1, who: 'p1' }, OWN],
-    ['evidence', { scope: HOMEWORK_1, who: 'r1' }, PROVEN],
+    ['evidence', { scope: HOMEWORK_1, who: 'p1' }, IN],
+    ['evidence', { scope: HOMEWORK_1, who: 'r1' }, IN],
     ['evidence', { scope: HOMEWORK_1, who: 'p2' }, NONE],
     ['evidence', { scope: HOMEWORK_1, who: 'r2' }, NONE],
     ['stuck', { on: null }, IN],
@@ -109,27 +102,24 @@ function table({ code, token, room, sheet, attempt, pin }) {
     ['study solve', PUZZLE, IN],
     ['study try', PUZZLE, IN],
     ['study vote', { discussion: 1, option: 'a' }, IN],
-    ['enter', { code: room, token, session: null, have: 0 }, OWN],
-    ['act', act('pause'), OWN],
-    ['arrange', act('fill'), OWN],
-    ['record', {}, OWN],
-    ['ending', {}, OWN],
-    ['answerClaim', { claim: 1, admit: true, room }, OWN],
-    ['assignment', { code, ...HOMEWORK_1, as }, ALL],
-    ['worksheet', { code, ...HOMEWORK_1, token }, NONE],
-    ['attemptEvidence', { code, token }, NONE],
-    ['offerPin', { code, token }, IN],
-    ['pinStatus', { code, token, pin: '00000000' }, ALL.filter((kind) => kind !== 'signedOut' && kind !== 'stranger')],
-    ['beginWorksheet', { code, ...HOMEWORK_1, as, token: sheet }, [...IN, 'unansweredLink']],
-    ['worksheet', { code, ...HOMEWORK_1, token: sheet, command: { type: 'pose' } }, [...IN, 'unansweredLink']],
-    ['attempt', { code, assignment: 3, as, role: 'P1', token: attempt }, [...IN, 'unansweredLink']],
-    ['attemptEvidence', { code, token: attempt }, [...IN, 'unansweredLink']],
-    ['pair', { code, token, pin }, ['signedOut', 'stranger']],
-    ['attend', { code, name: ANA, token }, ALL],
-    ['claim', { code, name: ANA, token, again: false }, ALL],
-    ['namesake', { code, token }, ALL],
-    ['dropName', { code, token }, ALL],
+    ['enter', { code: room, token, session: null, have: 0 }, IN],
+    ['act', act('pause'), IN],
+    ['arrange', act('fill'), IN],
+    ['record', {}, IN],
+    ['ending', {}, IN],
+    ['answerClaim', { claim: 1, admit: true, room }, IN],
+    ['claim', { code: room, name: ANA, token, again: false }, NONE],
+    ['enter', { code: attempt, token, session: null, have: 0 }, IN],
+    ['assignment', { code, ...HOMEWORK_1, as: token }, ALL],
+    ['beginWorksheet', { code, ...HOMEWORK_1, token }, IN],
+    ['worksheet', { code, ...HOMEWORK_1, token, command: { type: 'pose' } }, IN],
+    ['attempt', { code, assignment: 3, role: 'P1', token }, IN],
+    ['attemptEvidence', { code, token, room: attempt }, IN],
+    ['attend', { code, name: ANA, token }, IN],
+    ['dropName', { code, token }, IN],
+    ['setPin', { code, token, pin: PIN }, IN],
     ['study leave', {}, IN],
+    ['revokeToken', { code, token }, ALL],
   ];
 }
 
@@ -145,36 +135,38 @@ test('the table has every request that needs no instructor, and every command of
   expect(all.filter((one) => !labels.includes(one))).toEqual([]);
 });
 
-test.each(ALL)('a device of the kind %s is served what the table says, and is sent only its own', async (kind) => {
+test.each(ALL)('a browser of the kind %s is served what the table says, and is sent only its own', async (kind) => {
   const scene = await deviceClass();
   const { term, ask, adjust } = scene;
   await term.teach({ type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null });
   const first = await term.attend(ANA);
   await term.teach({ type: 'seat', all: true });
   await term.homework(1, { as: first }, RIGHT);
-  const ben = await term.homework(1, { name: 'Ben Okafor' }, RIGHT);
+  await term.homework(1, { name: 'Ben Okafor' }, RIGHT);
   await adjust('r1', 'homework_2', { understanding: 83, note: NOTE });
-  const token = await DEVICES[kind]({ ...scene, first });
-  const { pin } = accepted(await ask('offerPin', { token: ben }));
+  const { code: attempt } = accepted(await ask('attempt', { assignment: 3, role: 'P1', token: first }));
   const [room] = (await term.desk()).rooms;
+  const token = await BROWSERS[kind]({ ...scene, first });
 
-  const device = new LiveStudent(term.origin, kind);
-  const rows = table({ code: term.code, token, room, sheet: newToken(), attempt: newToken(), pin });
-  let heard = '';
+  const connections = [new LiveStudent(term.origin, kind)];
+  const rows = table({ code: term.code, token, room, attempt });
   for (const [label, fields, served] of rows) {
     const [name, type] = label.split(' ');
-    if (name === 'pair') heard = JSON.stringify(device.received);
-    const answer = await device.request(name, type ? { id: newToken(), command: { type, ...fields } } : fields);
+    // Signing any of her browsers out closes the connections that are in her rooms.
+    if (name === 'setPin') connections.unshift(new LiveStudent(term.origin, kind));
+    if (type === 'leave') await connections[0].enterClass(term.code, token);
+    const answer = await connections[0].request(name, type ? { id: newToken(), command: { type, ...fields } } : fields);
     expect.soft(answer.code, label).not.toBe('bad-request');
     expect
       .soft(answer.ok || NOTHING_TO_DO.includes(answer.code), JSON.stringify([label, answer.code]))
       .toBe(served.includes(kind));
   }
-  device.close();
+  for (const one of connections) one.close();
 
-  expect(heard.includes(NOTE), 'the note').toBe(PROVEN.includes(kind));
-  expect(heard.includes('"understanding":100'), 'Ana’s mark').toBe(OWN.includes(kind));
-  expect(heard.includes('homework-1-p1'), 'Ana’s questions').toBe(OWN.includes(kind));
+  const heard = JSON.stringify(connections.map(({ received }) => received));
+  expect(heard.includes(NOTE), 'the note').toBe(kind === 'verified');
+  expect(heard.includes('"understanding":100'), 'Ana’s mark').toBe(IN.includes(kind));
+  expect(heard.includes('homework-1-p1'), 'Ana’s questions').toBe(IN.includes(kind));
   expect(heard).not.toMatch(/Ben|"001"/);
   const { marks } = accepted(await term.instructor.request('marks', { scope: HOMEWORK_1 }));
   expect(marks).toMatchObject({ p1: { understanding: 100 }, p2: { understanding: 100 } });

@@ -1,6 +1,5 @@
-/** Somebody has worked under a classmate's name: their device is signed out, and the homework can be done again. */
+/** The instructor deletes one student's work on a homework, so that she can do it again. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { newToken } from '#server/system/random-ids.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { eventually } from '../../../../support/eventually.ts';
 import { accepted, entry, TermClass } from '../../../../support/term-class.ts';
@@ -20,46 +19,12 @@ afterEach(() => term.close());
 
 const sheet = (token, command?, assignment = 1) =>
   term.phone.request('worksheet', { code: term.code, assignment, token, ...(command && { command }) });
-const attempt = async (said) =>
-  accepted(
-    await term.phone.request('attempt', { code: term.code, assignment: 2, role: 'P1', token: newToken(), ...said }),
-  );
+async function attempt(said) {
+  const { token } = accepted(await term.browserOf(said));
+  return accepted(await term.phone.request('attempt', { code: term.code, assignment: 2, role: 'P1', token }));
+}
 const enterRoom = ({ code, token }) => term.phone.request('enter', { code, token, session: null, have: 0 });
 const restart = (assignment: number) => term.records({ type: 'restart', record, assignment });
-
-describe('splitting off a device that joined under another student’s name', () => {
-  test.each(['s1', 'p1'])('by the id %s closes the worksheets and attempts that the device had open', async (who) => {
-    const as = await term.attend('Ann Wu');
-    const token = await term.homework(1, { as }, [false]);
-    const other = await term.homework(1, { name: 'Bo Li' }, [true]);
-    const room = await attempt({ as });
-    accepted(await enterRoom(room));
-    await term.records({ type: 'split', who });
-    await eventually(async () => !(await enterRoom(room)).ok, 'the revocation');
-    for (const server of ['running', 'restarted']) {
-      expect(await sheet(token), server).toMatchObject({ code: 'bad-token' });
-      expect(await sheet(token, { type: 'pose' })).toMatchObject({ code: 'bad-token' });
-      expect(await enterRoom(room)).toMatchObject({ code: 'bad-token' });
-      expect(await term.phone.request('attemptEvidence', { code: term.code, token: room.token })).toMatchObject({
-        ok: false,
-      });
-      accepted(await sheet(other));
-      await term.restart();
-    }
-  });
-
-  test('signs the device out of the class, and the student continues by her link', async () => {
-    const link = await term.linkOf(record);
-    const as = await term.attend('Ann Wu');
-    await term.enter(as);
-    await term.records({ type: 'split', who: 's1' });
-    expect(await term.phone.request('ownTerm', {})).toMatchObject({ code: 'not-entered' });
-    expect(await term.phone.enterClass(term.code, as)).toMatchObject({ code: 'bad-token' });
-    expect(await term.begin(1, { as })).toMatchObject({ code: 'bad-token' });
-    await term.homework(1, { as: link }, RIGHT);
-    expect((await term.table())[0].slice(0, 2)).toEqual(['Ann Wu', 100]);
-  });
-});
 
 describe('restarting a homework', () => {
   test('gives one student new questions, and keeps her other work and everyone else’s', async () => {
@@ -73,7 +38,7 @@ describe('restarting a homework', () => {
       );
     const before = await questions();
     await restart(1);
-    expect(await sheet(old)).toMatchObject({ code: 'bad-token' });
+    expect(await sheet(old)).toMatchObject({ code: 'no-worksheet' });
     expect(await questions()).toEqual([]);
     expect((await term.table())[0]).toEqual(['Ann Wu', 'pending', 'pending', 100]);
     await term.restart();
@@ -119,7 +84,7 @@ describe('restarting a homework', () => {
     const as = await term.signIn(record);
     const { token } = accepted(await term.begin(3, { as }));
     await restart(3);
-    expect(await sheet(token, undefined, 3)).toMatchObject({ code: 'bad-token' });
+    expect(await sheet(token, undefined, 3)).toMatchObject({ code: 'no-worksheet' });
     expect(await term.instructor.request('results', { assignment: 3 })).toMatchObject({ worksheets: [] });
     accepted(await term.begin(3, { as }));
   });
