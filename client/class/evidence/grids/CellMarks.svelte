@@ -6,7 +6,7 @@
     type GradebookColumn,
     type GradebookRow,
   } from '#shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '#shared/class/base/columns.ts';
+  import { MARK_KINDS } from '#shared/class/base/columns.ts';
   import type { StudentMarksView } from '#shared/wire/marks-view.ts';
   import { m } from '#messages';
   import { cellWordsInFull } from '#client/ui/words/gradebook.ts';
@@ -21,9 +21,8 @@
     column: GradebookColumn;
     /** Null until it has been fetched, and for uploaded marks. */
     work: StudentMarksView | null;
-    kindWords?: ((kind: MarkKind) => string) | undefined;
   }
-  let { book, row, column, work, kindWords = markKindWords }: Props = $props();
+  let { book, row, column, work }: Props = $props();
 
   const { hasOneMark, part } = $derived(columnTraits(column));
   const kinds = $derived([book.gradeBy, ...MARK_KINDS.filter((kind) => !hasOneMark && kind !== book.gradeBy)]);
@@ -37,7 +36,7 @@
     {const counts = $derived(kind === book.gradeBy)}
     {const sums = $derived(work === null || (isOneSum && !counts) ? [] : sumsOfCell(cell, column, kind, work))}
     <div>
-      <dt class={{ muted: !counts }}>{hasOneMark ? m.upload_mark() : kindWords(kind)}</dt>
+      <dt class={{ muted: !counts }}>{hasOneMark ? m.upload_mark() : markKindWords(kind)}</dt>
       <dd class={['mark', counts ? 'heading-5' : 'bold']}>{cellWordsInFull(cell, column)}</dd>
       {#each cellLines(cell, sums) as line, i (i)}
         <dd class={['small readable', { muted: !counts }]}>{line}</dd>

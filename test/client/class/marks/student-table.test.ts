@@ -301,17 +301,15 @@ describe('while the class can see the screen', () => {
     screen.getByText('No students found.');
   });
 
-  test('“Hide names” leaves no name among those to whom a cell’s dialog could give a device', async () => {
+  test('“Hide names” leaves no name on the tries in a cell’s dialog', async () => {
     const conflicts = {
-      meeting_1: { flagged: true, entries: ['s1', 's2'].map((who) => ({ who, trust: 'known', marks: pair(50) })) },
+      meeting_1: { flagged: true, entries: ['s1', 's2'].map((who) => ({ who, name: 'Bob Lee', marks: pair(50), counts: who === 's1' })) },
     };
-    const devices = ['s1', 's2'].map((who) => ({ pseudonyms: [who], work: [] }));
-    const rows = CLASS.rows.with(1, { ...CLASS.rows[1], conflicts, devices });
+    const rows = CLASS.rows.with(1, { ...CLASS.rows[1], conflicts });
     await openStudents({ book: { ...CLASS, rows } });
     await pressInMenu('Hide names');
     await press('Meeting 1');
-    await fireEvent.click(screen.getAllByRole('button', { name: /^Not Student/ })[0]);
-    await screen.findByRole('button', { name: 'Make it a new student' });
+    await screen.findByRole('button', { name: 'Keep this try' });
     expectNobodyNamed();
   });
 

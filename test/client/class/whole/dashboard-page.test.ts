@@ -131,20 +131,22 @@ async function upload() {
   await press('Upload roster');
 }
 
-test('a pasted roster is uploaded without the empty line that it warned about', async () => {
+test.each([
+  ['anybody', false],
+  ['roster', true],
+])('a roster is uploaded without the empty line that it warned about, and leaves joining at “%s”', async (joining, only) => {
   const view = dashboardView({
     roster: listed('Ann', 'Zoe'),
-    rosterOnly: true,
+    joining,
   });
   const { model, request } = previewing(view);
   render(RosterCard, { view, model });
   await fireEvent.input(screen.getByLabelText(/^Paste names, one per line/), { target: { value: 'Ann\n\nBob' } });
   expect(screen.getByText('Line 2 is empty')).toBeTruthy();
-  await fireEvent.click(screen.getByRole('checkbox', { name: /^Only allow/ }));
   await upload();
   expect(request).toHaveBeenCalledWith('roster', {
     students: listed('Ann', 'Bob'),
-    only: false,
+    only,
     seen: 'digest',
     mode: 'add',
   });

@@ -18,14 +18,13 @@ afterEach(() => {
   setHiddenOnScreen('names', false);
 });
 
-const flagged = [{ record: 'rs1', column: 'homework_1' }];
 const damaged = [{ record: 'rs1', name: 'Ann', remains: '{"name":"Ann' }];
 const proposed = [{ concept: 'promising', records: ['rs1'] }];
 const records = [{ record: 'rs1', name: 'Ann', id: null, email: null, username: null, aliases: [] }];
 
 test.each([
   ['who is here', WhoIsHere, {}, /Ann/],
-  ['the way to the flagged marks', DashboardNotices, { view: dashboardView({ flagged }) }, /aria-haspopup/],
+  ['the way to the students who may be somebody else', DashboardNotices, { view: dashboardView({ unclear: 1 }) }, /aria-haspopup/],
   ['a damaged record', DamagedRecords, { damaged }, /Ann/],
   ['the students who need practice', AssignDialog, { proposed, onclose: vi.fn() }, /Ann/],
   [
@@ -35,7 +34,7 @@ test.each([
     /aria-haspopup/,
   ],
 ])('the dashboard hides %s until “Show names” is pressed', async (_, component, props, secret) => {
-  const view = dashboardView({ records: { changes: 0, requests: 0, unlisted: 0 } });
+  const view = dashboardView();
   const { model, request } = fakeModel(view);
   request.mockResolvedValue({ ok: true, records });
   render(component, { model, view, ...props });

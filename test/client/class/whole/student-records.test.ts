@@ -1,15 +1,15 @@
-import { cleanup, fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
+import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import DamagedRecords from '#client/class/people/records/DamagedRecords.svelte';
 import PersonalLinks from '#client/class/people/records/PersonalLinks.svelte';
 import RecordNotices from '#client/class/people/records/RecordNotices.svelte';
 import { likelyMatches } from '#client/class/people/search.ts';
-import { mergeSuggester } from '#client/class/people/records/suggested-merges.ts';
 import { roomWithNames, rosterNames, withRosterNames } from '#client/class/people/roster-names.ts';
 import type { RecordView } from '#shared/class/people/records/records.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import { listed } from '../../../support/listed.ts';
 import { dashboardView, fakeModel, student } from '../../support/dashboard.ts';
+import { settled } from '../../support/fake-socket.ts';
 import { bookOf } from '../../support/gradebook.ts';
 import { bodyRows, openStudents, panelOf, wordsOf } from '../../support/students-tab.ts';
 import * as files from '#client/platform/browser/save-file.ts';
@@ -47,7 +47,7 @@ function dashboard() {
 const press = async (name: RegExp | string) => fireEvent.click(await screen.findByRole('button', { name }));
 
 const rowsOf = (records: readonly RecordView[]) => records.map((one) => ({ ...one, marks: [] }));
-const openRecords = (at: object) => openStudents({ book: bookOf(rowsOf(ALL), []), standings: {}, at });
+const openRecords = (at: object) => openStudents({ book: bookOf(rowsOf(ALL), []), standings: {}, at, answers: { mergeTries: { tries: {} } } });
 
 async function unfoldRecord() {
   const fold = screen.getByText('Student record').closest('details');
@@ -70,15 +70,15 @@ test.each([
 });
 
 test('a record is merged into the roster entry, the panel follows it there, and the merge can be undone', async () => {
-  const { replies, sent, change } = await openRecords({ filter: 'review' });
-  await press(/^Rob /);
-  expect(screen.getByRole('group', { name: 'Likely matches' }).textContent).toBe('Robert Lee · 2');
-  const { value } = screen.getByRole<HTMLOptionElement>('option', { name: 'Robert Lee · 2' });
-  await fireEvent.change(screen.getByRole('combobox'), { target: { value } });
+  const { replies, sent, change } = await openRecords({ student: ROB.record });
+  await unfoldRecord();
+  await press('Merge with…');
+  await press('Robert Lee · 2');
+  await settled();
   const records = [ANN, { ...ROBERT, merged: [{ record: 'rs3', name: 'Rob' }] }];
   replies.records = { records };
   await press('Merge');
-  expect(sent('records')).toContainEqual({ command: { type: 'merge', from: 'rs3', into: 'r2' } });
+  expect(sent('records')).toContainEqual({ command: { type: 'merge', from: 'rs3', into: 'r2', counts: [] } });
   await change({ rows: rowsOf(records) });
   panelOf('Robert Lee');
   expect(document.activeElement?.textContent).toMatch(/^Merged\./);
@@ -91,7 +91,11 @@ test('a record is merged into the roster entry, the panel follows it there, and 
 test('another roster entry is not offered for merging, and a refusal is shown', async () => {
   const { replies } = await openRecords({ student: ROBERT.record });
   await unfoldRecord();
-  expect(screen.queryByRole('option', { name: /Ann/ })).toBeNull();
+  await press('Merge with…');
+  const dialog = await screen.findByRole('dialog', { name: 'Merge Robert Lee' });
+  await waitFor(() => expect(dialog.textContent).toMatch(/Zoe/));
+  expect(dialog.textContent).not.toMatch(/Ann/);
+  await fireEvent(dialog, new Event('close'));
   replies.records = refused('bad-token');
   await press('Delete student');
   await press('Yes, delete Robert Lee permanently');
@@ -111,89 +115,32 @@ test('deleting needs a second press, and is still reported once the student’s 
   screen.getByText('The student and their data have been deleted.');
 });
 
-test('the students to review are those off the roster or asking for deletion, which can be declined', async () => {
+test('the students to review are those who ask for deletion, which says if they are verified and can be declined', async () => {
   const { sent } = await openRecords({ filter: 'review' });
   expect(bodyRows().map((row) => wordsOf(row.children[0]))).toEqual([
-    'Rob not on the roster',
     'Zoe not on the roster · asked for deletion',
   ]);
   await press(/^Zoe/);
+  screen.getByText(/asked you to delete their data. They aren’t verified/);
   await press('Decline request');
   expect(sent('records')).toContainEqual({ command: { type: 'keep', record: 'rs4' } });
 });
 
-test('the notice of students off the roster can be ignored until there are more, but not a deletion request', async () => {
+test('the notice of a request for deletion names nobody, and leads to it', async () => {
   const onreview = vi.fn();
-  const counts = (requests: number, unlisted: number) => dashboardView({ records: { changes: 0, requests, unlisted } });
-  const { rerender } = render(RecordNotices, { model: dashboard().model, view: counts(0, 2), onreview });
-  const notice = screen.getByRole('status');
-  await press('Ignore');
-  expect(notice.textContent.trim()).toBe('');
-  await rerender({ view: counts(1, 3) });
-  expect(notice.textContent).toMatch(/1 student has asked you to delete.*3 students aren’t on the roster/s);
-  expect(within(notice).queryByRole('button', { name: 'Ignore' })).toBeNull();
+  render(RecordNotices, { view: dashboardView({ records: { changes: 0, requests: 1 } }), onreview });
+  screen.getByText('1 student has asked you to delete their data.');
   await press('Review');
   expect(onreview).toHaveBeenCalledOnce();
 });
 
-const CLASS = ['Eva García López', 'Eva Green', 'Robert Lee', 'Ann Lee', 'Ann Lee', '欧阳小明', '王伟'].map((name, i) =>
-  record(`r${i}`, name, { key: `id:${i}`, id: `202400${i}`, email: `user${i}@example.edu` }),
-);
-const suggested = (name: string, { students = [], records = CLASS, ...rest } = {}) =>
-  mergeSuggester(records, { students, roster: records })(record('rs1', name, { unlisted: 's1', ...rest }))?.record ??
-  null;
-
 test.each([
-  ['Eva Garcia', 'r0'],
-  ['garcia-lopez, e.', 'r0'],
-  ['LOPEZ EVA', 'r0'],
-  ['Eva Gracia', 'r0'],
-  ['Rob Lee', 'r2'],
-  ['Robert James Lee', 'r2'],
-  ['小明', 'r5'],
-  ['王伟2024006', 'r6'],
-  ['Ann Lee 2024004', 'r4'],
-  ['user2', 'r2'],
-])('one press can merge %s into %s', (name, expected) => {
-  expect(suggested(name)).toBe(expected);
-});
-
-test.each(['Eva', 'Eva G', 'Ann Lee', 'Lee', 'Maria Garcia', '王芳', 'E', 'Robert Lee (2)'])(
-  'no merge is offered for %s, which fits several entries or none, or is known to be somebody else',
-  (name) => {
-    expect(suggested(name)).toBeNull();
-  },
-);
-
-test('no merge is offered when two entries fit, even if one of them is online', () => {
-  const records = ['NKEM ADA OKAFOR', 'NKEM OBI OKAFOR'].map((name, i) =>
-    record(`r${i}`, name, { key: `name:${name}` }),
-  );
-  const students = [student('s1', 'Nkem Okafor'), student('s2', 'NKEM OBI OKAFOR', null, { record: 'r1' })];
-  expect(suggested('Nkem Okafor', { records: records.slice(0, 1) })).toBe('r0');
-  expect(suggested('Nkem Okafor', { records, students })).toBeNull();
-});
-
-test('no merge is suggested for two who are both online, or whose marks disagree', () => {
-  const students = [student('s1', 'Eva Garcia'), student('s2', 'Eva García López', null, { record: 'r0' })];
-  expect(suggested('Eva Garcia', { students })).toBeNull();
-  const records = [{ ...CLASS[0], uploaded: { upload_1: 80 } }];
-  expect(suggested('Eva Garcia', { records, uploaded: { upload_1: 60 } })).toBeNull();
-});
-
-test('the notice merges a likely match in one press, and undoes it in another', async () => {
-  const { model, view, request } = dashboard();
-  render(RecordNotices, { model, view: { ...view, records: { changes: 0, requests: 0, unlisted: 2 } } });
-  await screen.findByText('“Rob” isn’t on the roster under that name.');
-  expect(request.mock.calls).toEqual([['records', {}]]);
-  expect(screen.getByRole('status').textContent).not.toContain('Zoe');
-  request.mockResolvedValueOnce({ ok: true, records: [ANN, ROBERT, ZOE] });
-  await press('Merge with Robert Lee');
-  expect(request).toHaveBeenLastCalledWith('records', { command: { type: 'merge', from: 'rs3', into: 'r2' } });
-  await waitFor(() => expect(document.activeElement?.textContent.trim()).toBe('Undo merge'));
-  await press('Undo merge');
-  expect(request).toHaveBeenLastCalledWith('records', { command: { type: 'unmerge', record: 'rs3' } });
-  await screen.findByRole('button', { name: 'Merge with Robert Lee' });
+  ['Verified by personal link or account', { verified: true }],
+  ['Not verified: has only typed a name', {}],
+  ['They can’t sign in without their link.', { needsLink: true }],
+])('a student’s panel says “%s” where that is so', async (words, fields) => {
+  await openStudents({ book: bookOf(rowsOf([{ ...ROBERT, ...fields }]), []), at: { student: ROBERT.record } });
+  expect(panelOf('Robert Lee').getByText(words)).toBeTruthy();
 });
 
 test('the dashboard and its rooms call each student by the name on their record', () => {
@@ -224,7 +171,7 @@ test('exported links keep the roster’s order', async () => {
 
 test('exported links have an address that students can reach, and names are never formulas', async () => {
   const save = vi.spyOn(files, 'saveFile').mockReturnValue();
-  const { model, view, taught } = dashboard();
+  const { model, view } = dashboard();
   render(PersonalLinks, { model, view });
   await press(/^Export for a mail merge/);
   await waitFor(() => expect(save).toHaveBeenCalled());
@@ -235,8 +182,6 @@ test('exported links have an address that students can reach, and names are neve
     `"'=Ann Ray",ann@example.edu,1,${address}#secret-r1`,
     `Robert Lee,,2,${address}#secret-r2`,
   ]);
-  await fireEvent.click(screen.getByRole('checkbox'));
-  expect(taught).toEqual([{ type: 'require-links', on: true }]);
 });
 
 test('a damaged record’s notice names the student, and shows how to restore it and the remaining data', async () => {
