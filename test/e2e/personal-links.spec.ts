@@ -18,13 +18,11 @@ test('a personal link signs in on two devices, and a nickname is merged with a r
   });
   const { page: phone } = await attend(browser, code, 'Rob', { viewport: { width: 390, height: 664 } });
 
-  await instructor.button('Merge with Robert Lee').click();
-  await expect(page.getByRole('region', { name: '1 student is online' })).toContainText('Robert Lee');
-  await instructor.button('Undo merge').click();
-
-  await instructor.button('Review').click();
+  await instructor.tab('Students');
   await instructor.button(/^Rob not on/).click();
-  await page.getByLabel('Another record of the same student').selectOption('Robert Lee · 0012');
+  await page.getByText('Student record').click();
+  await instructor.button('Merge with…').click();
+  await instructor.button('Robert Lee · 0012').click();
   await instructor.button(/^Merge$/).click();
   await expect(page.getByRole('complementary', { name: 'Robert Lee' })).toContainText('Merged with Rob');
   await look(page, 'student-record', 'laptop-light-en');

@@ -2,7 +2,8 @@
   import type { LaunchView } from '#shared/wire/lms-view.ts';
   import { m } from '#messages';
   import { recallClassNote } from '../../accounts/class-notes.ts';
-  import { ownClasses } from '../../accounts/instructor-credentials.ts';
+  import { ownClasses, recallOwnClass } from '../../accounts/instructor-credentials.ts';
+  import { noteLaunchAccess } from '../../accounts/launch-access.ts';
   import { goToDashboard } from '../../platform/browser/navigation.ts';
   import { formatCode } from '../../platform/net/credentials.ts';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
@@ -40,8 +41,11 @@
     const code = chosen ?? (await startClass());
     refusal = typeof code === 'string' ? await connectCourse(code, launch.proof) : code;
     isBusy = false;
-    if (typeof code === 'string' && refusal === null)
-      await goToDashboard(code, { search: ROSTER_QUERY, replace: true });
+    if (typeof code !== 'string' || refusal !== null) return;
+    // The teacher gets back in through the course, so the next person's launch may end this browser's access.
+    const credential = code === started ? recallOwnClass(code) : null;
+    if (credential !== null) noteLaunchAccess(launch, credential);
+    await goToDashboard(code, { search: ROSTER_QUERY, replace: true });
   }
 
   function submit(event: SubmitEvent): void {

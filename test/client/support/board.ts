@@ -37,7 +37,7 @@ export function dashboardView(rest: Partial<DashboardView> = {}): DashboardView 
     discussion: null,
     agenda: agenda(),
     roster: [],
-    rosterOnly: false,
+    joining: 'anybody',
     recoverable: false,
     lan: [],
     hostGone: false,

@@ -89,6 +89,7 @@
     await Promise.all([gradebook.refresh(), list.refresh()]);
     done = what;
     merging = null;
+    isBusy = false;
     await tick();
     outcome?.focus();
   }
@@ -99,7 +100,7 @@
     refusal = null;
     const reply = await withRetry(() => model.request('unclear', { command }));
     if (reply.ok) await report(what);
-    isBusy = false;
+    else isBusy = false;
     return reply.ok ? null : reply;
   }
 
@@ -133,7 +134,6 @@
       if (!reply.ok) break;
     }
     await report(refusal === null ? { words: m.student_unmerge_done() } : done);
-    isBusy = false;
   }
 </script>
 
