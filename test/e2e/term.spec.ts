@@ -121,7 +121,6 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
   });
 
   await test.step('a class of 30 fits on a laptop, in one table', async () => {
-    await instructor.button('Approve Ada’s device').click();
     const names = ['Ada', 'Bo', ...Array.from({ length: 28 }, (_, i) => `Student ${i + 1}`)];
     const students = names.map((name, i) => ({ name, id: `S${i + 1}`, email: null, username: null }));
     await besideDesk(page, (desk) => desk.request('roster', { students, only: false, mode: 'replace' }));

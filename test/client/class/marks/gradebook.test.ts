@@ -692,12 +692,11 @@ describe('the export dialog', () => {
   });
 });
 
-test('before an export, a student off the roster can be merged with the only entry that fits', async () => {
-  const rows = [row('NKEM ADA OKAFOR'), row('Nkem Okafor', { key: undefined, unlisted: 'p1' })];
-  const { sent } = await open(bookOf(rows), { records: { changes: 0, requests: 0, unlisted: 1 } });
-  await press(/^Export/);
-  await fireEvent.click(await vi.waitFor(() => screen.getByRole('button', { name: 'Merge with NKEM ADA OKAFOR' })));
-  expect(sent('records').at(-1)).toEqual({
-    command: { type: 'merge', from: 'r-Nkem Okafor', into: 'r-NKEM ADA OKAFOR' },
-  });
+test.each([
+  ['an unverified student', {}, 1],
+  ['a verified student', { verified: true }, 0],
+])('the note for %s says whether they will see it', async (_, fields, warnings) => {
+  await open(bookOf([row('Ann', fields)]));
+  await press(/^50/);
+  expect(screen.queryAllByText(/^They won’t see a note until/)).toHaveLength(warnings);
 });

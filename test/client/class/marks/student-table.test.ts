@@ -111,7 +111,6 @@ describe('a filter', () => {
     ['3 need work', 'needs-work', ['Bob Lee', 'Cy Oz', 'Di Ma']],
     ['1 missed meeting 2', 'meeting_2', ['Cy Oz']],
     ['2 haven’t finished homework 2', 'homework_2', ['Bob Lee', 'Cy Oz']],
-    ['1 to review', 'review', ['Flo Yu']],
   ])('“%s” lists as many as it says, and is kept in the address', async (label, id, names) => {
     const { address } = await openStudents();
     const before = totals();
@@ -120,6 +119,12 @@ describe('a filter', () => {
     expect(screen.getByRole('button', { pressed: true })).toBe(button(label));
     await press('All 6');
     expect(listedNames()).toHaveLength(6);
+  });
+
+  test('lists the students who need their link', async () => {
+    await openStudents({ book: { ...CLASS, rows: CLASS.rows.with(1, { ...CLASS.rows[1], needsLink: true }) } });
+    await press('1 needs their link');
+    expect(listedNames()).toEqual(['Bob Lee']);
   });
 
   test('that nobody passes isn’t offered', async () => {
@@ -384,7 +389,8 @@ describe('the roster’s page', () => {
   });
 
   test('gives way to the table when a notice asks for the students to review', async () => {
-    const { address } = await openStudents();
+    const rows = CLASS.rows.with(5, { ...CLASS.rows[5], asksDeletion: true });
+    const { address } = await openStudents({ book: { ...CLASS, rows } });
     await press('Add students');
     address.showStudents({ filter: 'review' });
     await settled();
