@@ -7,7 +7,7 @@ import { optionsOn, questionOn, verdictOn } from './support/lesson.ts';
 import { look, lookAround, NARROW } from './support/look.ts';
 import { read } from './support/officer.ts';
 import { Person } from './support/person.ts';
-import { confirmOption, instructorAt } from './support/class.ts';
+import { confirmOption, instructorAt, giveNameAndPin } from './support/class.ts';
 
 const PHONE = { viewport: { width: 360, height: 780 }, hasTouch: true, isMobile: true } as const;
 const NAME = '=李 2021001';
@@ -40,12 +40,10 @@ test('an assignment is handed out, played at home, judged, exported as CSV and c
   const phone = student.page;
   await phone.goto(pathname);
   await expect(phone.getByRole('heading', { level: 1, name: 'Week 3' })).toBeVisible();
-  await expect(phone.getByText('出错前不会有提醒')).toBeVisible();
   await expect(phone.getByText(/^请在 2099年1月1日.*之前开始。$/)).toBeVisible();
+  await giveNameAndPin(phone, NAME);
+  await expect(phone.getByText('出错前不会有提醒')).toBeVisible();
   await look(phone, 'assignment-start', 'phone-dark-zh');
-  await phone.getByRole('button', { name: '开始作业' }).tap();
-  await expect(phone.getByText('请填写姓名。')).toBeVisible();
-  await phone.getByLabel('你的姓名或学号').fill(NAME);
   await phone.getByRole('button', { name: '开始作业' }).tap();
   await phone.waitForURL(/\/room\//);
   await expect(card.getByText('1 attempt · 0 finished')).toBeVisible();
@@ -125,6 +123,7 @@ test('the homework form and the student’s assignment page pass the visual chec
   await expect(link).toBeVisible();
   await lookAround(page, 'assignment-card');
   await page.goto(new URL(await link.inputValue()).pathname);
+  await giveNameAndPin(page, 'Ada');
   await expect(page.getByRole('combobox')).toBeVisible();
   await lookAround(page, 'assignment-page');
 });

@@ -76,7 +76,7 @@ test('a student who changes devices in a battle keeps her seat, and what she has
   await giveNameAndPin(laptop.page, 'Ana');
   await expect(laptop.page.getByRole('heading', { level: 1 })).toHaveText(seat);
   await expect(laptop.round(Number(round))).toBeVisible();
-  await expect.poll(() => instructor.desk.students).toMatchObject([{ name: 'Ana', online: true }]);
+  await expect.poll(() => instructor.desk.students).toMatchObject([{ name: 'Ana', is: 'here' }]);
   expect(instructor.desk.rooms).toHaveLength(1);
 });
 
@@ -201,7 +201,7 @@ test('a student who has forgotten her PIN sets a new one on her phone, which sig
   await expect(laptop.getByRole('alert')).toHaveText('That isn’t the PIN for this name.');
   await inspect(laptop, 'pin-enter');
   await press(laptop, 'Forgot your PIN?');
-  await expect(laptop.getByText(/^Set a new PIN from the Class menu/)).toBeVisible();
+  await expect(laptop.getByText(/Set a new PIN there, from the Class menu/)).toBeVisible();
   await inspect(laptop, 'pin-forgotten');
 
   await press(phone, 'Class');
@@ -216,7 +216,7 @@ test('a student who has forgotten her PIN sets a new one on her phone, which sig
   await expect(heading(laptop, 'You’re in')).toBeVisible();
 
   await expect(heading(lab, 'You’ve been signed out on this device')).toBeVisible();
-  await inspect(lab, 'signed-out');
+  await inspect(lab, 'signed-out-elsewhere');
   await press(lab, 'Sign in again');
   await givePin(lab, NEW_PIN);
   await expect(heading(lab, 'You’re in')).toBeVisible();
@@ -246,14 +246,17 @@ test('signing out ends the token on the server, and offline it still leaves noth
 }) => {
   tolerate(NO_NETWORK);
   const { code } = instructor;
+  await assign(instructor, { task: QUESTIONS });
   for (const isOffline of [false, true]) {
     const { page } = await attend(browser, code, 'Ana');
     const token = await tokenOf(page, code);
+    const isValid = async () =>
+      'yours' in (await instructor.request('assignment', { code, assignment: 1, as: token })).assignment;
+    expect(await isValid()).toBe(true);
     await page.context().setOffline(isOffline);
     for (const name of ['Class', 'Sign out', 'Yes, sign out']) await press(page, name);
     await expect(heading(page, 'You’re in')).toBeHidden();
     expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain(token);
-    const isValid = async () => (await instructor.request('setPin', { code, token, pin: '' })).code !== 'bad-token';
     if (!isOffline) await expect.poll(isValid).toBe(false);
   }
 });

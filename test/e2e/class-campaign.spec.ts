@@ -3,7 +3,7 @@ import { AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { besideDesk, attend, instructorAt, setSpeed, openInstructorLink } from './support/class.ts';
+import { besideDesk, attend, instructorAt, setSpeed, openInstructorLink, givePin } from './support/class.ts';
 import { look, lookAround, PHONE } from './support/look.ts';
 import { Person } from './support/person.ts';
 
@@ -64,6 +64,7 @@ test('the dashboard and projector show each room’s campaign progress, and a la
   await late.page.getByLabel('Room or class code').fill(code);
   await late.page.getByLabel('Your name').fill(late.name);
   await late.button('Join').click();
+  await givePin(late.page);
   await expect(late.page.getByText('You’ll get a seat of your own in the next game.')).toBeVisible();
   await look(late.page, 'mission', 'latecomer');
 

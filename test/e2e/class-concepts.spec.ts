@@ -6,7 +6,7 @@ import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { SimulatedStudent } from '#shared/simulation/student.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt, setSpeed } from './support/class.ts';
+import { attend, besideDesk, instructorAt, setSpeed, giveNameAndPin } from './support/class.ts';
 import { look, PHONE } from './support/look.ts';
 import { laptopPicture } from './support/picture.ts';
 
@@ -154,9 +154,9 @@ test('the default homework explains a wrong answer and continues, and the instru
 
   const phone = await (await browser.newContext({ viewport: PHONE })).newPage();
   await phone.goto(`/class/${instructor.code}/assignment/1`);
-  await phone.getByLabel('Your name').fill('Ada');
+  await giveNameAndPin(phone, 'Ada');
   await look(phone, 'mastery-start', 'phone');
-  await phone.keyboard.press('Enter');
+  await phone.getByRole('button', { name: 'Open homework' }).click();
   await expect(phone.getByText(/: 0 of \d in a row/)).toBeVisible();
   await look(phone, 'mastery-question', 'phone');
   const next = phone.getByRole('button', { name: /^Next question/ });

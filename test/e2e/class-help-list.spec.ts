@@ -9,7 +9,7 @@ import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, instructorAt, openInstructorLink, setSpeed } from './support/class.ts';
+import { attend, instructorAt, openInstructorLink, setSpeed, givePin } from './support/class.ts';
 import { change, LAPTOP, look, lookAround, LOOKS } from './support/look.ts';
 import { Person } from './support/person.ts';
 
@@ -66,6 +66,7 @@ test('the help list has a raised hand and an earlier mistake until they are deal
   await lee.page.getByLabel('Room or class code').fill(code);
   await lee.page.getByLabel('Your name').fill(lee.name);
   await lee.button('Join').click();
+  await givePin(lee.page);
   await lee.button('Raise your hand').click();
   await expect(lee.button('Raise your hand')).toHaveAttribute('aria-pressed', 'true');
   await look(lee.page, 'hand-up', 'phone');

@@ -2,7 +2,7 @@
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, studentsAt } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { openInstructorLink, setSpeed } from './support/class.ts';
+import { openInstructorLink, setSpeed, givePin } from './support/class.ts';
 import { lookAround } from './support/look.ts';
 import { Person } from './support/person.ts';
 
@@ -32,6 +32,7 @@ test('the dashboard tells idle students from offline ones, and one press excuses
   await expect(page.getByRole('listitem', { name: 'Room 1' })).toContainText('Night 2');
   await instructor.rule({ type: 'hold-nights', on: true });
   await late.button('Join').click();
+  await givePin(late.page);
   await expect(late.page.getByRole('toolbar', { name: /^The road/ })).toBeVisible();
   expect(instructor.desk.students.map(({ place }) => place?.role)).toEqual(['player', 'player']);
 

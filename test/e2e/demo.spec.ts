@@ -1,5 +1,6 @@
 /** The demo, which is also the manual's picture of a class. */
 import { expect, test } from './fixtures.ts';
+import { giveNameAndPin } from './support/class.ts';
 import { picture } from './support/picture.ts';
 
 test.use({ locale: 'en-US', colorScheme: 'light', viewport: { width: 1280, height: 880 }, deviceScaleFactor: 1.5 });
@@ -40,8 +41,7 @@ test('the demo has two weeks behind it, which Past games lists, and its students
     await expect(panel.getByRole('row', { name: /^Ada/ })).toContainText('100');
     const phone = await browser.newPage({ locale: 'en-US' });
     await phone.goto(dashboard.replace('/desk/', '/class/'));
-    await phone.getByLabel('Your name').fill('Ms Wu');
-    await phone.getByRole('button', { name: /^Join/ }).click();
+    await giveNameAndPin(phone, 'Ms Wu');
     await expect(panel).toContainText('Ms Wu');
     await phone.close();
   });

@@ -1,6 +1,7 @@
 /** A link to a room or a class takes a name before the app has loaded, and the app keeps what was done. */
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
+import { givePin } from './support/class.ts';
 import { Person } from './support/person.ts';
 
 async function classCode(baseURL) {
@@ -24,6 +25,7 @@ test('a name that is entered before the script arrives joins the class', async (
   await page.getByLabel('Your name').fill('Ada');
   await page.keyboard.press('Enter');
   await load();
+  await givePin(page);
   await expect(page.locator('section').getByText('You’ve joined as Ada')).toBeVisible();
 
   const reload = await openEarly(page, `/class/${code}`);
@@ -53,6 +55,7 @@ test('an early press is kept when a class’s code is in a room’s address', as
   await page.getByLabel('Your name').fill('Cy');
   await page.getByRole('button', { name: 'Join room' }).click();
   await load();
+  await givePin(page);
   await expect(page.locator('section').getByText('You’ve joined as Cy')).toBeVisible();
 });
 
@@ -87,6 +90,7 @@ for (const [press, hasTouch] of [
         }
         await page.getByRole('button', { name: 'Join class' })[press]();
         if (order === 'before') await load();
+        await givePin(page);
         await expect(page.locator('section').getByText('You’ve joined as Ada Li')).toBeVisible();
       });
     }

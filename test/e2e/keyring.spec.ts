@@ -2,7 +2,7 @@
 import { newToken } from '#server/system/random-ids.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
-import { besideDesk, instructorAt, openInstructorLink } from './support/class.ts';
+import { besideDesk, instructorAt, openInstructorLink, giveNameAndPin } from './support/class.ts';
 import { purge, savedKeyring, untilSaved } from './support/purge.ts';
 
 /** Chromium says this of a page's messages while the test holds up its start. */
@@ -25,8 +25,7 @@ async function openClass(baseURL) {
 
 async function join(page, code, name) {
   await page.goto(`/class/${code}`);
-  await page.getByLabel('Your name').fill(name);
-  await press(page, 'Join class');
+  await giveNameAndPin(page, name);
   await isIn(page, name);
   await untilSaved(page.context(), new URL(page.url()).origin, encodeURIComponent(name));
 }
@@ -41,7 +40,7 @@ async function signOut(page) {
 /** Resolves to the next such request, which waits until the test lets it go on. */
 const hold = (page, address) => new Promise((resolve) => void page.route(address, resolve, { times: 1 }));
 
-test('after a purge, a student’s class and homework open as the same device, until she signs out @ci', async ({
+test('after a purge, a student’s class and homework open without her PIN, until she signs out @ci', async ({
   page,
   context,
   baseURL,
@@ -56,7 +55,7 @@ test('after a purge, a student’s class and homework open as the same device, u
 
   let tab = await purge(context, baseURL);
   await tab.goto(`/class/${code}/assignment/1`);
-  await expect(tab.getByText('Continue as Ann Lee')).toBeVisible();
+  await isIn(tab, 'Ann Lee');
 
   tab = await purge(context, baseURL);
   const restoring = hold(tab, '**/keyring/restore');

@@ -7,6 +7,7 @@ import { createServer, request as forward } from 'node:http';
 import type { Page } from '@playwright/test';
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, NO_NETWORK, test as base } from './fixtures.ts';
+import { givePin } from './support/class.ts';
 
 interface Line {
   readonly origin: string;
@@ -84,6 +85,7 @@ for (const how of ['cut', 'stall'] as const) {
     const scripts = () => line.asked.slice(restored).filter((path) => /StudentPages-.*\.js$/.test(path));
     await expect.poll(scripts).not.toEqual([]);
     await nameField(page).press('Enter');
+    await givePin(page);
     await expect(page.locator('main').getByText('Mei').first()).toBeVisible();
     expect([documentsOf(line).length, scripts().length]).toEqual([1, 1]);
   });

@@ -1,8 +1,9 @@
 /** A battle and a vote on lecture-hall Wi-Fi. Nobody reloads a page or presses anything twice. */
+import { PIN } from '../support/by-name.ts';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
 import { skipDawn } from './support/dawn.ts';
 import { AccessPoint } from './support/access-point.ts';
-import { besideDesk, Instructor } from './support/class.ts';
+import { besideDesk, Instructor, givePin } from './support/class.ts';
 import { accept, preparePromise, promise, refuse } from './support/general.ts';
 import { announceOnly, ask, propose } from './support/officer.ts';
 import { Person } from './support/person.ts';
@@ -70,6 +71,7 @@ for (const transport of ['polling', 'websocket'] as const) {
       await bo.page.keyboard.press('Enter');
       await expect(bo.button(/^Joining/)).toHaveAttribute('aria-busy', 'true');
       phone.mend();
+      await givePin(bo.page);
       await expect(bo.page.getByRole('heading', { name: 'You’re in' })).toBeVisible();
 
       await whileCut(async () => {
@@ -91,7 +93,7 @@ for (const transport of ['polling', 'websocket'] as const) {
       await whileCut(() => bo.button(/Certainly/).click());
       await expect(bo.page.getByText('Your vote for A is in')).toBeVisible();
       await expect(bo.page.getByText('That vote has closed')).toBeHidden();
-      const vanished = { code: ann.code, name: 'Cy', token: 'c'.repeat(32) };
+      const vanished = { code: ann.code, name: 'Cy', token: 'c'.repeat(32), newPin: PIN };
       await besideDesk(ann.page, (line) => line.request('attend', vanished));
       await expect(ann.page.getByText('Offline: Cy')).toBeVisible();
     });

@@ -11,7 +11,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { CLI, readyAt } from '../support/server-process.ts';
 import { expect, NO_NETWORK, test as watched } from './fixtures.ts';
-import { besideDesk, goOnWithoutCode, instructorAt } from './support/class.ts';
+import { besideDesk, instructorAt, givePin } from './support/class.ts';
 import { skipDawn } from './support/dawn.ts';
 import { LAPTOP, lookAround, LOOKS } from './support/look.ts';
 import { Person } from './support/person.ts';
@@ -67,6 +67,7 @@ async function joinByProjector(browser, wall, code, name) {
   await student.page.getByRole('textbox', { name: /code/ }).fill(code);
   await student.page.getByRole('textbox', { name: /Your name/ }).fill(name);
   await student.button(/^Join/).click();
+  await givePin(student.page);
   return student;
 }
 
@@ -161,7 +162,9 @@ test('a class, its replay and its homework work through a tunnel, and a student 
   let link;
   await besideDesk(page, async (desk) => {
     ({ link } = (await desk.request('links', {})).links.at(-1));
-    expect(await desk.request('signIn', { code, link, mine: true })).toMatchObject({ ok: true });
+    expect(
+      await desk.request('signIn', { code, token: 'l'.repeat(32), by: { kind: 'link', secret: link }, mine: true }),
+    ).toMatchObject({ ok: true });
   });
   await ann.page.context().close();
 
@@ -169,7 +172,6 @@ test('a class, its replay and its homework work through a tunnel, and a student 
   await expect(wall.getByText(second).first()).toBeVisible();
   await expect(page.getByRole('region', { name: 'Go and see' }).getByRole('button', { name: /^Phones/ })).toBeVisible();
   const annAgain = await joinByProjector(browser, wall, code, 'Ann');
-  await goOnWithoutCode(annAgain.page);
   await expect(annAgain.button('Class')).toBeVisible();
   await besideDesk(page, async (desk) => {
     const { records } = await desk.request('records', {});

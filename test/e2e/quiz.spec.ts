@@ -106,7 +106,7 @@ test('a student does a warm-up, an exit ticket and homework while the instructor
   await look(wall, 'homework', 'projector');
 
   await phone.getByRole('link', { name: '25 questions' }).click();
-  await expect(phone.getByText('Continue as Ada')).toBeVisible();
+  await expect(phone.getByText(/^Assignment for class/)).toBeVisible();
   await look(phone, 'homework-start', 'phone');
   await phone.getByRole('button', { name: 'Open homework' }).click();
   await answer(phone);

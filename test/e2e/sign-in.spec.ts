@@ -125,7 +125,7 @@ test('students sign in to a class and its homework, and the instructor matches t
   ];
   await desk.request('roster', { students, only: true });
   await desk.rule({ type: 'assign', lesson: 'one-officer', own: false, title: null, until: null });
-  await desk.rule({ type: 'require-links', on: true });
+  await desk.rule({ type: 'set-joining', joining: 'nobody' });
   await desk.rule({ type: 'lock', on: true });
   desk.close();
 
@@ -136,11 +136,12 @@ test('students sign in to a class and its homework, and the instructor matches t
   await look(shared, 'sign-in-homework');
   campus.intercept = null;
   await logIn(shared, 'ada');
-  await expect(shared.getByText('Continue as Ada Lovelace')).toBeVisible();
+  await expect(shared.getByText('You’ve joined as Ada Lovelace')).toBeVisible();
   await expect(shared).toHaveURL(`${home}/class/${code}/assignment/1`);
 
   // The provider still has Ada's session, and must ask all the same.
   await press(shared, 'Sign out');
+  await press(shared, 'Yes, sign out');
   await shared.goto(`${home}/class/${code}`);
   await expect(shared.getByLabel('Your name')).toBeVisible();
   await look(shared, 'sign-in-door');

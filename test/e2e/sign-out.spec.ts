@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
+import { giveNameAndPin } from './support/class.ts';
 import { lookAround } from './support/look.ts';
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
@@ -12,8 +13,7 @@ test('signing out applies to every tab, and deletes past games only if asked to'
   instructor.close();
   async function join(name) {
     await page.goto(`/class/${code}`);
-    await page.getByLabel('Your name').fill(name);
-    await press(page, 'Join class');
+    await giveNameAndPin(page, name);
     await expect(page.getByRole('main').getByText(`You’ve joined as ${name}`)).toBeVisible();
   }
   async function signOut() {

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt, confirmOption, goOnWithoutCode } from './support/class.ts';
+import { attend, besideDesk, instructorAt, confirmOption, givePin } from './support/class.ts';
 import { LAPTOP, look } from './support/look.ts';
 import { picture } from './support/picture.ts';
 
@@ -81,7 +81,7 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await expect(phone.getByRole('link', { name: /questions$/ })).toBeVisible();
     await phone.getByLabel('Your name').fill('Bo');
     await phone.keyboard.press('Enter');
-    await goOnWithoutCode(phone);
+    await givePin(phone);
     await expect(page.getByRole('heading', { name: '1 of 2 online' })).toBeVisible();
     await look(page, 'term-second', 'laptop');
     await runMeeting(phone);
@@ -189,17 +189,16 @@ test('homework assigned from two dashboards is created once, and opens by class 
     await expect(ada.getByRole('heading', { name: 'Class is over' })).toBeVisible();
   });
 
-  await test.step('Ada enters the code on a second device, and needs nobody’s approval', async () => {
+  await test.step('Ada enters the code and her PIN on a second device', async () => {
     const phone = await browser.newPage({ ...PHONE, locale: 'en-US' });
     await phone.goto(new URL('/', other.url()).href);
     await phone.getByLabel('Room or class code').fill(code);
     await phone.getByLabel('Your name').fill('Ada');
     await phone.keyboard.press('Enter');
-    await goOnWithoutCode(phone);
+    await givePin(phone);
     await expect(phone.getByRole('link', { name: /questions$/ })).toHaveCount(1);
     await look(phone, 'term-second-device', 'phone');
     await phone.getByRole('link', { name: /questions$/ }).click();
-    await expect(phone.getByText('Continue as Ada')).toBeVisible();
     await phone.getByRole('button', { name: 'Open homework' }).click();
     await answer(phone);
   });

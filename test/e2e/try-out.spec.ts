@@ -3,6 +3,7 @@ import { BATTLE_AGENDAS } from '#shared/class/meetings/agenda/agenda.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
+import { giveNameAndPin } from './support/class.ts';
 import { change, look, lookAround, LOOKS } from './support/look.ts';
 import { Person } from './support/person.ts';
 
@@ -77,8 +78,7 @@ test('a student tries both roles in the waiting room, unless a briefing follows'
   });
   const cy = await Person.arrive(browser, 'Cy', PHONE);
   await cy.page.goto(`/class/${code}`);
-  await cy.page.getByLabel('Your name').fill(cy.name);
-  await cy.button('Join class').click();
+  await giveNameAndPin(cy.page, cy.name);
   await expect(cy.page.getByText('Some messengers will be captured')).toBeVisible();
   await expect(cy.button('Try both roles')).toBeHidden();
 
