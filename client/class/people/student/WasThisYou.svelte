@@ -15,6 +15,7 @@
     sentences([
       m.typed_name({ name: typed.name ?? name }),
       work.length > 0 ? m.typed_work({ work: listed(work) }) : undefined,
+      m.typed_signs_out(),
     ]),
   );
 </script>

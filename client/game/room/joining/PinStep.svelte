@@ -6,10 +6,10 @@
   import { formatCode } from '#client/platform/net/credentials.ts';
   import { JoinBackoff } from '#client/platform/net/join-backoff.svelte.ts';
   import type { Failure } from '#client/platform/net/retry-when-busy.ts';
-  import Fault from '#client/ui/parts/Fault.svelte';
   import Icon from '#client/ui/parts/Icon.svelte';
   import JoinRetryNotice from '#client/ui/parts/JoinRetryNotice.svelte';
   import PinForm from '#client/ui/parts/PinForm.svelte';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import { pinQuestionIn, type PinQuestion } from './join-questions.svelte.ts';
   import WaysIn from './WaysIn.svelte';
 
@@ -103,6 +103,7 @@
       </p>
     {/if}
   {/key}
-  <Fault of={refusal} />
+  <!-- Fault is in the class's bundle, which this step must not wait for. -->
+  {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
   {#if backoff.again !== null}<JoinRetryNotice again={backoff.again} />{/if}
 </section>
