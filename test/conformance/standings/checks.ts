@@ -25,12 +25,8 @@ const needsOf = (expected: ByConcept): string[] =>
     .toSorted((a, b) => expected[b].uncleared - expected[a].uncleared || a.localeCompare(b));
 
 /** The gradebook says which try counts. `whose-work/` checks that against a model of its own. */
-function learnerOf({ devices }: Term, { aliases, conflicts = {} }): Learner {
-  const isKnown = ({ who, trust }): boolean =>
-    trust !== 'unknown' || devices.some(({ pseudonyms, isApproved }) => isApproved && pseudonyms.has(who));
-  const passedOver = mapValues(conflicts, ({ entries }) =>
-    entries.filter(({ counts }) => !counts).map((one) => ({ who: one.who, isKnown: isKnown(one) })),
-  );
+function learnerOf({ aliases, conflicts = {} }): Learner {
+  const passedOver = mapValues(conflicts, ({ entries }) => entries.flatMap(({ who, counts }) => (counts ? [] : who)));
   return { pseudonyms: aliases.map(({ who }) => who), passedOver };
 }
 
@@ -59,7 +55,7 @@ export class Checks {
 
   #expected(row, week: number): ByConcept {
     return this.#known.getOrInsertComputed(`${row.record} ${week}`, () =>
-      expectedAfter(this.#history, learnerOf(this.#term, row), week),
+      expectedAfter(this.#history, learnerOf(row), week),
     );
   }
 
@@ -130,12 +126,9 @@ export class Checks {
     const { line, view } = await this.#term.enter(device);
     const { gradebook, standings, mistakes } = accepted(await line.ask('ownTerm', {}));
     const row = this.#book.rows.find(({ aliases }) => aliases.some(({ who }) => who === view.student));
-    const whole = learnerOf(this.#term, row);
-    const own = view.proven ? whole : { pseudonyms: whole.pseudonyms.filter((who) => device.pseudonyms.has(who)) };
     const sealed = gradebook.columns.filter((column) => column.sealed).map(({ id }) => id);
-    const expectedIn = (week: number): ByConcept =>
-      expectedAfter(this.#history, { ...own, sealed, seesLateWork: view.provisional }, week);
-    const where = `${device.name}’s phone ${view.student}${view.proven ? ', with proof' : ''}`;
+    const expectedIn = (week: number): ByConcept => expectedAfter(this.#history, { ...learnerOf(row), sealed }, week);
+    const where = `${device.name}’s phone ${view.student}`;
 
     const expected = expectedIn(this.#lastWeek);
     expect(figuresOf(standings), where).toEqual(figuresOf(expected));
@@ -150,7 +143,7 @@ export class Checks {
       const past = await line.ask('evidence', { scope, who: gradebook.rows[0].record });
       if (past.ok) expect(figuresOf(past.standings), `${where}, ${column.id}`).toEqual(figuresOf(expectedIn(week)));
     }
-    if (view.proven && sealed.length === 0) {
+    if (sealed.length === 0) {
       const everyone = await this.#term.server.request('standings');
       expect(standings, where).toEqual(everyone.standings[gradebook.rows[0].record] ?? {});
     }

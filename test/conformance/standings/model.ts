@@ -25,9 +25,6 @@ export interface Homework {
   readonly inARow?: number;
   /** When each pseudonym began it. */
   readonly began: Map<string, number>;
-  readonly until: number;
-  /** How many answers each pseudonym gave by then. Only an unknown device can go on afterwards. */
-  readonly inTime: Map<string, number>;
 }
 
 export interface History {
@@ -41,12 +38,10 @@ export interface History {
 /** The work that somebody may see of one student. */
 export interface Learner {
   readonly pseudonyms: readonly string[];
-  /** By column, the tries that don't count. A known device's still shows its meeting apart from the ticket. */
-  readonly passedOver?: Readonly<Record<string, readonly { readonly who: string; readonly isKnown: boolean }[]>>;
+  /** By column, the pseudonyms whose tries a merge has passed over. The rest of their meeting still counts. */
+  readonly passedOver: Readonly<Record<string, readonly string[]>>;
   /** The columns in which the instructor's questions are sealed. */
   readonly sealed?: readonly string[];
-  /** An unknown device isn't told that its work came too late. */
-  readonly seesLateWork?: boolean;
 }
 
 type Side = 'grant' | 'refuse' | 'adopt';
@@ -99,24 +94,21 @@ function attemptOf(history: History, one: Observed, week: number): Attempt {
   return { kind, concept, week, side: sideOf(history, one), option: source.option };
 }
 
-/** The evidence of one sitting or homework that counts, for each of the student's devices in turn. */
+/** The evidence of one sitting or homework that counts, for each of the student's pseudonyms in turn. */
 function workIn(history: History, learner: Learner, scope: Observed['scope']): Observed[][] {
   const counts = (one: Observed): boolean => {
     const column = columnOf(history, one);
-    const passed = learner.passedOver?.[column]?.find(({ who }) => who === one.who);
-    if (passed && !(passed.isKnown && scope.meeting && !one.ticket)) return false;
+    if (learner.passedOver[column]?.includes(one.who) && (!scope.meeting || one.ticket)) return false;
     return one.concept !== null && !(one.source.kind === 'own' && learner.sealed?.includes(column));
   };
   const there = history.evidence.filter(
     (one) => one.scope.meeting === scope.meeting && one.scope.assignment === scope.assignment,
   );
-  const devices = learner.pseudonyms.map((who) => {
-    const isLimited = scope.assignment !== undefined && !learner.seesLateWork;
-    const inTime = isLimited ? (history.homework[scope.assignment - 1].inTime.get(who) ?? 0) : Infinity;
-    const own = there.filter((one) => one.who === who).slice(0, inTime);
+  const pieces = learner.pseudonyms.map((who) => {
+    const own = there.filter((one) => one.who === who);
     return own.filter(counts).toSorted((a, b) => Number(a.source.kind === 'own') - Number(b.source.kind === 'own'));
   });
-  return devices.filter(({ length }) => length > 0);
+  return pieces.filter(({ length }) => length > 0);
 }
 
 function masteredIn(work: readonly Observed[], inARow: number): string[] {
@@ -134,11 +126,11 @@ function attemptsInWeek(history: History, learner: Learner, week: number): Attem
   const early: Attempt[] = [];
   const late: Attempt[] = [];
   for (const [i, { week: its, inARow, began }] of history.homework.entries()) {
-    const devices = its === week ? workIn(history, learner, { assignment: i + 1 }) : [];
+    const pieces = its === week ? workIn(history, learner, { assignment: i + 1 }) : [];
     const isEarly = ([{ who }]: readonly Observed[]): boolean => began.get(who) < came;
-    for (const work of devices) (isEarly(work) ? early : late).push(...toAttempts(work));
-    const mastered = inARow ? devices.flatMap((work) => masteredIn(work, inARow)) : [];
-    (devices.every(isEarly) ? early : late).push(...mastered.map((concept) => ({ kind: 'mastery', concept, week })));
+    for (const work of pieces) (isEarly(work) ? early : late).push(...toAttempts(work));
+    const mastered = inARow ? pieces.flatMap((work) => masteredIn(work, inARow)) : [];
+    (pieces.every(isEarly) ? early : late).push(...mastered.map((concept) => ({ kind: 'mastery', concept, week })));
   }
   return [...early, ...toAttempts(inClass), ...late];
 }

@@ -127,7 +127,7 @@ export async function assign(term: Term): Promise<number> {
   const week = term.chance(40) ? Math.max(1, meetings.length - dice.below(2)) : undefined;
   const until = server.now + (dice.pick([1, 5, 20]) + 0.5) * DAY;
   await server.teach({ type: 'assign', task, title: null, until, meeting: meetings[week - 1]?.key });
-  term.homework.push({ week, inARow: task.inARow, began: new Map(), until, inTime: new Map() });
+  term.homework.push({ week, inARow: task.inARow, began: new Map() });
   if (task.kind === 'own') term.keys.set(`homework_${term.homework.length}`, ['a', 'a', 'a']);
   return NO_WEEK;
 }
@@ -139,18 +139,14 @@ export async function doHomework(term: Term): Promise<number> {
   const homework = all[assignment - 1];
   for (const device of await term.someDevices(() => term.chance(70))) {
     const line = server.connect();
-    const request = { code: server.code, assignment };
-    const begun = await line.ask('beginWorksheet', { ...request, token: newToken(), as: device.token });
-    if (!begun.ok) continue;
+    const request = { code: server.code, assignment, token: device.token };
+    if (!(await line.ask('beginWorksheet', request)).ok) continue;
     homework.week ??= term.sittings.at(-1)?.meeting ?? 0;
     await answer(term, device, async (command) => {
-      const quiz = (await line.ask('worksheet', { ...request, token: begun.token, command })).worksheet?.quiz;
+      const quiz = (await line.ask('worksheet', { ...request, command })).worksheet?.quiz;
       // A question's id has the pseudonym that it was put to, as in `homework-1-p1-1`.
       const [who] = /\bp\d+\b/.exec(quiz?.current?.id ?? '') ?? [];
-      if (who === undefined) return quiz;
-      homework.began.getOrInsert(who, server.now);
-      device.pseudonyms.add(who);
-      if (server.now < homework.until) homework.inTime.set(who, quiz.answered);
+      if (who !== undefined) homework.began.getOrInsert(who, server.now);
       return quiz;
     });
   }
@@ -172,20 +168,20 @@ async function correctKey(term: Term): Promise<number> {
   return scope.meeting ?? term.homework[number - 1].week ?? NO_WEEK;
 }
 
-async function merge({ server }: Term): Promise<number> {
+/** From then on she works as Ana. */
+async function merge(term: Term): Promise<number> {
+  const { server } = term;
   const { rows } = await server.book();
   const [from, into] = ['Annie', 'Ana'].map((name) => rows.find((row) => row.name === name)?.record);
   if (from === undefined) return NO_WEEK;
-  await server.request('records', { command: { type: 'merge', from, into } });
-  return FIRST_WEEK;
-}
-
-async function approve(term: Term): Promise<number> {
-  if (term.devices.length === 0) return NO_WEEK;
-  const device = term.dice.pick(term.devices);
-  const { view } = await term.enter(device);
-  await term.server.request('records', { command: { type: 'approve', who: view.student } });
-  device.isApproved = true;
+  const { tries } = await server.request('mergeTries', { from, into });
+  const counts = Object.entries(tries).map(([column, { entries }]) => ({ column, who: term.dice.pick(entries).who }));
+  await server.request('records', { command: { type: 'merge', from, into, counts } });
+  const hasAnaJoined = term.devices.some(({ name }) => name === 'Ana');
+  term.names = term.names.filter((name) => name !== 'Annie');
+  term.devices = term.devices.flatMap((one) =>
+    one.name !== 'Annie' ? one : hasAnaJoined ? [] : { ...one, name: 'Ana' },
+  );
   return FIRST_WEEK;
 }
 
@@ -196,18 +192,18 @@ async function passDays(term: Term): Promise<number> {
 
 /** The class opens from its snapshot, with its finished work on shelves. */
 export async function restart({ server }: Term): Promise<number> {
-  await server.restartAfter(0);
+  await server.restart();
   return NO_WEEK;
 }
 
 /** The class opens from its whole log, and shelves its work anew. */
 export async function loseSnapshot({ server }: Term): Promise<number> {
-  await server.restartAfter(0);
+  await server.restart();
   await server.store.remove(snapshotStream(server.code));
   return NO_WEEK;
 }
 
-const INCIDENTS = [doHomework, doHomework, correctKey, merge, approve, approve, passDays, restart, loseSnapshot];
+const INCIDENTS = [doHomework, doHomework, correctKey, merge, merge, passDays, restart, loseSnapshot];
 
 export function randomSteps(term: Term, weeks: number): Step[] {
   const incidents = (most: number): Step[] =>

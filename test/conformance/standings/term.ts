@@ -5,6 +5,7 @@ import type { Dice } from '#shared/engine/game/dice.ts';
 import { classStream } from '#shared/host/base/stream-names.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { optionFor, type Habit } from '#shared/simulation/habits.ts';
+import { PIN } from '../../support/by-name.ts';
 import { accepted, entry } from '../../support/term-class.ts';
 import { ClassServer } from '../whose-work/class-server.ts';
 import type { History, Homework, Observed, Sitting } from './model.ts';
@@ -20,8 +21,6 @@ export const A_WHILE = 50_000;
 export interface Device {
   readonly name: string;
   readonly token: string;
-  readonly pseudonyms: Set<string>;
-  isApproved?: boolean;
 }
 
 export class Term {
@@ -29,7 +28,8 @@ export class Term {
   readonly dice: Dice;
   /** Null stands for the whole class. */
   readonly sections: readonly (string | null)[];
-  readonly devices: Device[] = [];
+  names = NAMES;
+  devices: Device[] = [];
   readonly sittings: Sitting[] = [];
   readonly homework: Homework[] = [];
   readonly keys = new Map<string, string[]>();
@@ -62,28 +62,27 @@ export class Term {
     return this.#habits.get(name);
   }
 
-  /** One device for each of some students, who may type their name on a new one. */
+  /** One device for each of some students, who may sign in on a new one. */
   async someDevices(isLikely: (name: string) => boolean): Promise<Device[]> {
-    const names = NAMES.filter((name) => this.chance(isLikely(name) ? 80 : 10));
+    const names = this.names.filter((name) => this.chance(isLikely(name) ? 80 : 10));
     return Array.fromAsync(names, (name) => {
       const known = this.devices.filter((one) => one.name === name);
       return known.length === 0 || this.chance(12) ? this.#newDevice(name, known.length > 0) : this.dice.pick(known);
     });
   }
 
-  async #newDevice(name: string, returning: boolean): Promise<Device> {
-    const request = { code: this.server.code, name, token: newToken(), ...(returning && { returning }) };
-    const { token } = accepted(await this.server.connect().ask('attend', request));
-    const device = { name, token, pseudonyms: new Set<string>() };
+  async #newDevice(name: string, hasJoined: boolean): Promise<Device> {
+    const device = { name, token: newToken() };
+    const request = { code: this.server.code, ...device, [hasJoined ? 'pin' : 'newPin']: PIN };
+    accepted(await this.server.connect().ask('attend', request));
     this.devices.push(device);
     return device;
   }
 
-  async enter({ token, pseudonyms }: Device, sitIn = false) {
+  async enter({ token }: Device, sitIn = false) {
     const line = this.server.connect();
     const request = { code: this.server.code, token, ...(sitIn && { sitIn }) };
     const { class: view } = accepted(await line.ask('enterClass', request));
-    pseudonyms.add(view.student);
     return { line, view };
   }
 
