@@ -3,8 +3,8 @@ import { expect } from 'vitest';
 import { eventually } from '../../support/eventually.ts';
 import { DAY, entry } from '../../support/term-class.ts';
 import { openCourse, TEACHER } from './course.ts';
-import { AGENDA, BYSTANDER, COURSE, emailOf, HOMEWORK, MEETING, ROSTER } from './material.ts';
-import { twoTries, type Column, type Student } from './model.ts';
+import { AGENDA, BYSTANDER, COURSE, emailOf, HOMEWORK, ROSTER } from './material.ts';
+import { type Column, type Student } from './model.ts';
 import { anyStudent } from './sign-in-steps.ts';
 import { A_WHILE, numberOf, skip, type Term } from './term.ts';
 import { come } from './work-steps.ts';
@@ -15,7 +15,7 @@ export async function advance(term: Term): Promise<void> {
   const [bystander] = model.called(BYSTANDER)[0].browsers;
   if (position === 0) {
     const number = model.columns.filter(({ kind }) => kind === 'meeting').length + 1;
-    model.columns.push({ ...MEETING, id: `meeting_${number}`, ends: Infinity });
+    model.columns.push({ id: `meeting_${number}`, kind: 'meeting', size: 5, ends: Infinity });
     await server.teach({ type: 'set-steps', steps: AGENDA });
   }
   await come(term, bystander);
@@ -130,7 +130,7 @@ export async function merge(term: Term): Promise<void> {
   const isMistake = model.hasRoster && random.chance(0.3);
   const into = anyStudent(term, (one) => one !== from && (isMistake || isAlike(one) || one.name === '王小明'));
   const pair = { from: term.records.get(from), into: term.records.get(into) };
-  const columns = twoTries(from, into);
+  const columns = model.columns.filter((column) => from.tryIn(column) && into.tryIn(column));
   term.tell('merge', from, into);
   const { tries } = await server.request('mergeTries', pair);
   expect(Object.keys(tries).toSorted(), 'the columns with two tries').toEqual(columns.map(({ id }) => id).toSorted());
@@ -169,13 +169,12 @@ export async function keepApart(term: Term): Promise<void> {
 
 /** Presses Merge all or Keep all apart. The server says whose names are alike. */
 export async function clearList(term: Term): Promise<void> {
-  const { server, model, records } = term;
+  const { server, model } = term;
   const type = term.random.pick(['merge-all', 'keep-all-apart']);
   const { students } = await server.request('unclear');
-  const studentOf = ({ record }): Student => model.students.find((one) => records.get(one) === record);
   term.tell('pressed', type);
   await server.request('unclear', { command: { type, records: students.map(({ record }) => record) } });
-  for (const [student, fits] of students.map((one) => [studentOf(one), one.fits.map(studentOf)])) {
+  for (const [student, fits] of students.map((one) => [term.studentWith(one), one.fits.map(term.studentWith)])) {
     if (model.takenBy(student, fits) !== type) continue;
     term.tell(type, student);
     if (type === 'merge-all') model.merge(student, fits[0]);

@@ -15,7 +15,7 @@ export const TYPED_NAMES = [ANA, ANA, ANA, ANA, TYPING_ERROR, 'Ben Okafor', 'Xia
 
 export const emailOf = (name: string): string => `student${COURSE.indexOf(name)}@example.edu`;
 
-const CONCEPTS = ['promising', 'accepting'];
+export const CONCEPTS = ['promising', 'accepting'];
 const PUZZLE = 'accept-everything';
 export const SOLUTION = { type: 'solve', puzzle: PUZZLE, moves: shortestSolution(ALL_PROTOCOLS, PUZZLE) };
 
@@ -31,6 +31,7 @@ export const LESSON = {
   valley: { ...oneOfficer.valley, walk: [0, 0] },
 };
 
+/** The battles only give out seats, and are over too soon to count. The exit ticket has five questions. */
 export const AGENDA = [
   { kind: 'arrive', minutes: 3 },
   { kind: 'warm-up', minutes: 3, puzzle: PUZZLE },
@@ -38,9 +39,6 @@ export const AGENDA = [
   { kind: 'vote', minutes: 3, question: QUESTION },
   { kind: 'ticket', minutes: 3 },
 ];
-
-/** The battles only give out seats, and are over too soon to count. */
-export const MEETING = { kind: 'meeting', size: 5, activities: ['warm-up', 'vote', 'ticket'] } as const;
 
 /** For each kind of homework, its size and the fields of the command that assigns it. */
 export const HOMEWORK = {

@@ -5,6 +5,8 @@
 export const HOUR = 3_600_000;
 export const IN_A_ROW = 3;
 const WRONG_PINS = 10;
+/** A meeting has a warm-up, a vote and an exit ticket. */
+const ACTIVITIES = 3;
 
 const percent = (part: number, whole: number): number => Math.round((100 * Math.max(part, 0)) / whole);
 
@@ -13,7 +15,6 @@ export interface Column {
   readonly kind: 'meeting' | 'one-attempt' | 'sealed' | 'lesson' | 'mastery' | 'upload';
   /** How many questions a try has, or how many concepts there are to master. */
   readonly size: number;
-  readonly activities?: readonly string[];
   /** The deadline, or the end of the meeting. */
   ends: number;
 }
@@ -22,6 +23,7 @@ export interface Column {
 export class Work {
   /** Whether each answer of the one try was right. */
   readonly answers: boolean[] = [];
+  /** What she took part in, apart from the exit ticket. */
   readonly activities = new Set<string>();
   readonly runs = new Map<string, number>();
   /** The last attempt at a lesson, and whether its question is answered correctly. */
@@ -30,19 +32,10 @@ export class Work {
   get isTry(): boolean {
     return this.answers.length > 0 || this.attempt !== undefined;
   }
-
-  /** Merely coming, or opening something, earns nothing. */
-  get isMarked(): boolean {
-    return this.answers.length + this.activities.size + this.runs.size > 0;
-  }
 }
 
 /** What the instructor has entered in a cell. */
-export interface Entry {
-  readonly mark?: number;
-  readonly note?: string;
-  readonly until?: number;
-}
+type Entry = Readonly<{ mark?: number; note?: string; until?: number }>;
 
 /** The ways into a record. */
 class Keys {
@@ -58,10 +51,12 @@ class Keys {
 export class Student {
   /** Without a namesake's number. */
   readonly name: string;
+  /** When she joined, or came onto the roster. */
   since: number;
   own = new Keys();
   link?: string;
   work = new Map<Column, Work>();
+  /** The tries that the instructor has chosen. */
   chosen = new Map<Column, Work>();
   readonly entries = new Map<Column, Entry>();
   /** The columns in which the instructor has replaced this record's entry since it was merged. */
@@ -94,17 +89,16 @@ export class Student {
     return this.parts.flatMap(({ own }) => [...own.browsers.keys()]);
   }
 
-  get columns(): Column[] {
-    return [...new Set(this.parts.flatMap(({ work }) => [...work.keys()]))];
-  }
-
   workIn(column: Column): Work[] {
     return this.parts.flatMap(({ work }) => work.get(column) ?? []);
   }
 
+  /** Merely coming, or opening something, earns nothing. */
   hasMarkedWork(column: Column): boolean {
     if (column.kind === 'upload') return this.entryIn(column).mark !== undefined;
-    return this.workIn(column).some(({ isMarked }) => isMarked);
+    return this.workIn(column).some(
+      ({ answers, activities, runs }) => answers.length + activities.size + runs.size > 0,
+    );
   }
 
   /** The try that counts, with which all her browsers go on. */
@@ -113,22 +107,19 @@ export class Student {
     return this.parts.map(({ chosen }) => chosen.get(column)).find((one) => tries.includes(one)) ?? tries[0];
   }
 
+  /** The work that she adds to. In a meeting she has the seat of the first of her records that has joined. */
   goOn(column: Column): Work {
     this.isMixed ||= this.workIn(column).length > 1 && this.tryIn(column) === undefined;
     const owner = column.kind === 'meeting' ? this.parts.find(({ hasJoined }) => hasJoined) : this;
     return this.tryIn(column) ?? this.workIn(column)[0] ?? owner.work.getOrInsert(column, new Work());
   }
 
-  answer(column: Column, isRight: boolean): void {
-    this.goOn(column).answers.push(isRight);
-    this.goOn(column).activities.add('ticket');
-  }
-
   runOf(column: Column, concept: string): number {
     return Math.max(0, ...this.workIn(column).map(({ runs }) => runs.get(concept) ?? 0));
   }
 
-  practise(column: Column, concept: string, isRight: boolean): void {
+  answer(column: Column, concept: string, isRight: boolean): void {
+    if (column.kind !== 'mastery') return void this.goOn(column).answers.push(isRight);
     const run = isRight ? this.runOf(column, concept) + 1 : 0;
     for (const { runs } of this.workIn(column)) runs.delete(concept);
     this.goOn(column).runs.set(concept, run);
@@ -187,15 +178,7 @@ export class Student {
   }
 }
 
-export interface Typed {
-  readonly name: string;
-  readonly namesake?: boolean;
-  readonly pin?: string;
-  readonly newPin?: string;
-}
-
-export const twoTries = (one: Student, other: Student): Column[] =>
-  one.columns.filter((column) => one.tryIn(column) && other.tryIn(column));
+export type Typed = Readonly<{ name: string; namesake?: boolean; pin?: string; newPin?: string }>;
 
 export class Model {
   /** Those who have a row in the gradebook. */
@@ -264,7 +247,7 @@ export class Model {
 
   /** Whether she has to say if the work under her name is hers. */
   isAsked(student: Student): boolean {
-    return !student.keys.isVerified && student.columns.length > 0;
+    return !student.keys.isVerified && student.parts.some(({ work }) => work.size > 0);
   }
 
   /** She comes by the link or account of `part`. */
@@ -322,14 +305,12 @@ export class Model {
 
   /** Which of the two buttons takes a student of the list, given whom her name fits. */
   takenBy(student: Student, fits: readonly Student[]): 'merge-all' | 'keep-all-apart' | null {
-    const wouldOverrule = (other: Student): boolean =>
-      this.columns.some((column) => {
-        const [hers, theirs] = [student, other].map((one) => one.entryIn(column));
-        const differ = (field: 'mark' | 'extension') =>
-          (hers[field] ?? theirs[field]) !== (theirs[field] ?? hers[field]);
-        return differ('mark') || differ('extension');
-      });
-    if (fits.some((other) => twoTries(student, other).length > 0 || wouldOverrule(other))) return null;
+    const mustChoose = (other: Student, column: Column): boolean => {
+      const [hers, theirs] = [student.entryIn(column), other.entryIn(column)];
+      const clash = (field: string) => new Set([hers[field], theirs[field], undefined]).size === 3;
+      return Boolean(student.tryIn(column) && other.tryIn(column)) || clash('mark') || clash('extension');
+    };
+    if (fits.some((other) => this.columns.some((column) => mustChoose(other, column)))) return null;
     return fits.length === 1 && !student.isDisowned ? 'merge-all' : 'keep-all-apart';
   }
 
@@ -346,7 +327,7 @@ export class Model {
   marksOf(student: Student, column: Column): { understanding: number; participation: number; counts: boolean } {
     const { mark, until } = student.entryIn(column);
     if (mark !== undefined) return { understanding: mark, participation: mark, counts: true };
-    const { kind, size, activities } = column;
+    const { kind, size } = column;
     const work = student.workIn(column);
     const isDue = this.#now() >= until;
     if (work.length === 0) {
@@ -355,13 +336,12 @@ export class Model {
     }
     const understanding = student.understandingIn(column);
     if (kind === 'meeting') {
-      const taken = activities.filter((activity) => work.some((one) => one.activities.has(activity)));
-      return { understanding, participation: percent(taken.length, activities.length), counts: isDue };
+      const taken = new Set(work.flatMap(({ activities, isTry }) => [...activities, ...(isTry ? ['ticket'] : [])]));
+      return { understanding, participation: percent(taken.size, ACTIVITIES), counts: isDue };
     }
     const isFinished = student.progressIn(column) === size;
-    const hasBegun = student.hasMarkedWork(column);
-    const participation =
-      isFinished || work.some(({ answers }) => answers.length === size) ? 100 : 50 * Number(hasBegun);
+    const hasFinishedAny = isFinished || work.some(({ answers }) => answers.length === size);
+    const participation = hasFinishedAny ? 100 : 50 * Number(student.hasMarkedWork(column));
     return { understanding, participation, counts: isDue || (isFinished && kind !== 'sealed') };
   }
 }

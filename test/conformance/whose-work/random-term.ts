@@ -1,7 +1,7 @@
 /** The steps of a random term, and how it is played. Any step can be left out, because one with nothing to act on does nothing. */
 import { expect } from 'vitest';
 import { prngOf } from '../../support/prng.ts';
-import { check } from './checks.ts';
+import { check, checkOpenPages } from './checks.ts';
 import { ClassServer } from './class-server.ts';
 import * as instructor from './instructor-steps.ts';
 import { BYSTANDER, LESSON } from './material.ts';
@@ -29,7 +29,9 @@ async function passTime(term: Term): Promise<void> {
 }
 
 /** After these, each student's browsers must show exactly the seat and the questions that they showed before. */
-const SIGN_INS = [signIn.comeBack, signIn.guess, signIn.setPin, signIn.signOut];
+const SIGN_INS = [signIn.comeBack, signIn.guess, signIn.setPin, signIn.signOut, signIn.openLink, signIn.launch];
+/** These may sign a browser out, so every page stays open during them. */
+const WATCHED = new Set([...SIGN_INS, signIn.replaceLink, instructor.merge, instructor.unmerge, instructor.clearList]);
 
 const INCIDENTS: readonly (readonly [Action, weight: number])[] = [
   [signIn.join, 5],
@@ -56,7 +58,7 @@ export function randomSteps(seed: number): Step[] {
   const some = (count: number, ...usual: [Action, ...Action[]]): Action[] =>
     Array.from({ length: count }, () => (random.chance(0.45) ? random.pickFrom(incidents) : random.pick(usual)));
   const { advance, assign, sendGrades, clearList } = instructor;
-  const meeting = (): Action[] => [...[2, 2, 1, 5].flatMap((count) => [advance, ...some(count, takePart)]), advance];
+  const meeting = (): Action[] => [...[2, 3, 1, 5].flatMap((count) => [advance, ...some(count, takePart)]), advance];
   const homework = (): Action[] => [
     assign,
     ...some(4, doHomework),
@@ -85,6 +87,25 @@ export interface Outcome extends Pick<Term, 'story' | 'covered'> {
   readonly fault?: Error;
 }
 
+async function take(term: Term, { action, seed }: Step): Promise<void> {
+  const { server } = term;
+  if (!WATCHED.has(action)) server.hangUp();
+  term.random = prngOf(seed);
+  try {
+    await action(term);
+  } catch (error) {
+    if (!(error instanceof Skipped)) throw error;
+  }
+  if (WATCHED.has(action)) await checkOpenPages(term);
+  server.hangUp();
+  await server.wait(1000);
+  term.lines.clear();
+  const before = SIGN_INS.includes(action) ? term.views : new Map();
+  term.views = await check(term);
+  for (const [student, view] of term.views)
+    expect(view, `the work of ${student.name}`).toEqual(before.get(student) ?? view);
+}
+
 export async function play(steps: readonly Step[]): Promise<Outcome> {
   const term = new Term(await ClassServer.open());
   const { server, story, covered } = term;
@@ -92,23 +113,9 @@ export async function play(steps: readonly Step[]): Promise<Outcome> {
   try {
     await server.teach({ type: 'keep-lesson', lesson: LESSON });
     await signIn.join(term, BYSTANDER);
-    let before = new Map();
     for (const step of steps) {
       taken.push(step);
-      term.random = prngOf(step.seed);
-      try {
-        await step.action(term);
-      } catch (error) {
-        if (!(error instanceof Skipped)) throw error;
-      }
-      server.hangUp();
-      await server.wait(1000);
-      const views = await check(term);
-      server.hangUp();
-      if (SIGN_INS.includes(step.action))
-        for (const [student, view] of views)
-          expect(view, `the work of ${student.name}`).toEqual(before.get(student) ?? view);
-      before = views;
+      await take(term, step);
     }
     return { story, covered, steps };
   } catch (fault) {

@@ -21,7 +21,10 @@ async function type(term: Term, token: string, typed: Typed): Promise<string | u
   expect((await term.ask('attend', token, { ...typed, fromHome })).code, 'the answer').toBe(
     refusal ?? term.server.code,
   );
-  if (refusal === undefined && !fromHome) outcome.goOn(meeting);
+  if (refusal === undefined && !fromHome) {
+    if (outcome.workIn(meeting).length === 0) term.views.delete(outcome);
+    outcome.goOn(meeting);
+  }
   await term.matchRows();
   return refusal;
 }
@@ -84,6 +87,7 @@ async function verify(term: Term, student: Student, by: { kind: string; secret: 
   expect(first.in, 'whether she is let in without a question').toBe(!model.isAsked(student));
   if (!first.in) {
     term.tell(mine ? 'mine' : 'not mine');
+    if (!mine) term.views.delete(student);
     expect(await term.ask('signIn', token, { by, mine })).toMatchObject({ in: true });
   }
   model.verify(token, student, student.parts.find(({ link }) => link === by.secret) ?? student, mine);

@@ -26,8 +26,12 @@ export class Term {
   readonly tokens: string[] = [];
   /** Every personal link that has been handed out. */
   readonly links = new Set<string>();
-  /** The rooms in which students have played. */
-  readonly rooms = new Set<string>();
+  /** The rooms in which students have played, with the work that each attempt belongs to. */
+  readonly rooms = new Map<string, Work | undefined>();
+  /** The connections that the last check has left open, by token. */
+  readonly lines = new Map<string, Line>();
+  /** What each student's browsers showed at that check. */
+  views = new Map<Student, object>();
   /** What has happened, in words, and the kinds of thing among it. */
   readonly story: string[] = [];
   readonly covered = new Set<string>();
@@ -60,6 +64,9 @@ export class Term {
   any<T>(choices: Iterable<T>): T {
     return this.random.pickFrom([...choices]) ?? skip();
   }
+
+  studentWith = ({ record }: { record: string }): Student =>
+    this.model.students.find((one) => this.records.get(one) === record);
 
   newBrowser(): string {
     this.tokens.push(newToken());

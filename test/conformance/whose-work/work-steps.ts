@@ -32,12 +32,16 @@ export async function come(term: Term, token: string) {
 
 export function takePart(term: Term): Promise<void> {
   const { activity, meeting = skip() } = term;
+  let seat: object | null = null;
   return onTwoPhones(term, meeting, async (token) => {
     const student = term.model.studentAt(token);
     term.tell(activity, student, token);
     const { line, view, look } = await come(term, token);
     const study = (command: object) => line.ask('study', { id: newToken(), command });
-    if (activity === 'battles') return view.place !== null;
+    if (activity === 'battles') {
+      expect(view.place, 'her seat').toEqual((seat ??= view.place));
+      return seat !== null;
+    }
     if (activity === 'ticket') return answer(term, token, meeting, async (one) => (await study(one), await look()));
     accepted(
       await study(activity === 'vote' ? { type: 'vote', discussion: view.discussion.number, option: 'a' } : SOLUTION),
@@ -67,7 +71,6 @@ export function doHomework(term: Term): Promise<void> {
 /** Answers some questions, and returns whether the server took any. `send` sends a command, and returns what has the quiz. */
 async function answer(term: Term, token: string, column: Column, send, isOpen = true): Promise<boolean> {
   const student = term.model.studentAt(token);
-  const isMastery = column.kind === 'mastery';
   const given: boolean[] = [];
   for (let left = term.random.pick([1, 1, 2, 2, 6]); left > 0; left -= 1) {
     const quiz = (await send({ type: 'pose' }))?.quiz;
@@ -79,10 +82,9 @@ async function answer(term: Term, token: string, column: Column, send, isOpen = 
     const option = question.concept === null ? 'ba'[Number(isRight)] : pick(quiz, isRight).option;
     await send({ type: 'pick', question: id, option });
     if (!isOpen) break;
-    if (isMastery) student.practise(column, question.concept, isRight);
-    else student.answer(column, isRight);
+    student.answer(column, question.concept, isRight);
     given.push(isRight);
-    await term.server.wait(isMastery && !isRight ? A_WHILE : 1000);
+    await term.server.wait(column.kind === 'mastery' && !isRight ? A_WHILE : 1000);
   }
   term.tell('answers', given);
   return given.length > 0;
@@ -99,7 +101,7 @@ async function playLesson(term: Term, token: string, column: Column, isOpen: boo
   const work = student.goOn(column);
   if (work.attempt?.isOver === false) expect(begun.code, 'the room of her unfinished lesson').toBe(work.attempt.room);
   else work.attempt = { room: begun.code, isOver: false, isRight: random.chance(0.5) };
-  term.rooms.add(begun.code);
+  term.rooms.set(begun.code, work);
   const line = server.connect();
   const look = async () => {
     await server.wait(1000);
