@@ -5,9 +5,9 @@ import { DAY, entry } from '../../support/term-class.ts';
 import { openCourse, TEACHER } from './course.ts';
 import { AGENDA, BYSTANDER, COURSE, emailOf, HOMEWORK, ROSTER } from './material.ts';
 import { type Column, type Student } from './model.ts';
-import { anyStudent } from './sign-in-steps.ts';
+import { anyStudent, join } from './sign-in-steps.ts';
 import { A_WHILE, numberOf, skip, type Term } from './term.ts';
-import { come } from './work-steps.ts';
+import { come, doHomework } from './work-steps.ts';
 
 /** Begins a meeting, goes to its next step, or ends it. */
 export async function advance(term: Term): Promise<void> {
@@ -56,6 +56,7 @@ export async function adjust(term: Term): Promise<void> {
   const command = { type: 'adjust', record: term.records.get(student), columns: [column.id], adjustment };
   await term.server.request('records', { command });
   student.enter(column, fields);
+  if (kind === 'extension') await doHomework(term, column, term.any(student.browsers));
 }
 
 export async function uploadMarks(term: Term): Promise<void> {
@@ -74,6 +75,7 @@ export async function setJoining(term: Term): Promise<void> {
   term.tell('who may join', joining);
   await term.server.teach({ type: 'set-joining', joining });
   term.model.joining = joining;
+  await join(term);
 }
 
 export async function uploadRoster(term: Term): Promise<void> {

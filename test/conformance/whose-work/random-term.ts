@@ -57,26 +57,17 @@ export function randomSteps(seed: number): Step[] {
   const incidents = INCIDENTS.flatMap(([action, weight]) => Array(weight * random.pick([0, 1, 1, 3])).fill(action));
   const some = (count: number, ...usual: [Action, ...Action[]]): Action[] =>
     Array.from({ length: count }, () => (random.chance(0.45) ? random.pickFrom(incidents) : random.pick(usual)));
-  const { advance, assign, sendGrades, clearList } = instructor;
-  const meeting = (): Action[] => [...[2, 3, 1, 5].flatMap((count) => [advance, ...some(count, takePart)]), advance];
-  const homework = (): Action[] => [
-    assign,
-    ...some(4, doHomework),
-    assign,
-    ...some(9, doHomework, doHomework, doHomework, passTime),
+  const { advance, assign, merge, clearList, sendGrades } = instructor;
+  const perhaps = (chance: number, ...actions: Action[]): Action[] => (random.chance(chance) ? actions : []);
+  const week = (): Action[] => [
+    ...perhaps(0.7, ...[2, 3, 1, 5].flatMap((count) => [advance, ...some(count, takePart)]), advance),
+    ...[assign, ...some(5, doHomework), assign, ...some(7, doHomework), ...some(3, merge, doHomework), passTime],
   ];
-  const week = (): Action[] => [...(random.chance(0.7) ? meeting() : []), ...homework(), passTime];
-  const hasCourse = random.chance(0.7);
   const actions = [
-    ...Array(4).fill(signIn.join),
-    ...week(),
-    ...(random.chance(0.8) ? [instructor.uploadRoster] : []),
-    ...week(),
-    ...(hasCourse ? [instructor.connect, ...some(4, signIn.launch), sendGrades] : []),
-    ...week(),
-    ...(hasCourse
-      ? [...some(3, clearList, instructor.merge, signIn.launch), sendGrades, ...some(4, clearList), sendGrades]
-      : []),
+    ...[...Array(4).fill(signIn.join), ...week()],
+    ...[...perhaps(0.8, instructor.uploadRoster), ...week()],
+    ...[...perhaps(0.7, instructor.connect, ...some(4, signIn.launch), sendGrades), ...week()],
+    ...[...some(5, clearList, clearList, merge, signIn.launch), sendGrades],
   ];
   return actions.map((action) => ({ action, seed: random.between(0, 2 ** 30) }));
 }

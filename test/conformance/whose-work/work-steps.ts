@@ -11,8 +11,7 @@ import { anyBrowser, comeBack } from './sign-in-steps.ts';
 import { A_WHILE, numberOf, skip, type Term } from './term.ts';
 
 /** She does some work. Then her phone may die, and she goes on in another browser. */
-async function onTwoPhones(term: Term, column: Column, work: (token: string) => Promise<boolean>): Promise<void> {
-  const phone = anyBrowser(term);
+async function onTwoPhones(term: Term, column: Column, phone: string, work: (token: string) => Promise<boolean>) {
   const student = term.model.studentAt(phone);
   if (!(await work(phone)) || term.random.chance(0.5)) return;
   term.server.hangUp();
@@ -33,7 +32,7 @@ export async function come(term: Term, token: string) {
 export function takePart(term: Term): Promise<void> {
   const { activity, meeting = skip() } = term;
   let seat: object | null = null;
-  return onTwoPhones(term, meeting, async (token) => {
+  return onTwoPhones(term, meeting, anyBrowser(term), async (token) => {
     const student = term.model.studentAt(token);
     term.tell(activity, student, token);
     const { line, view, look } = await come(term, token);
@@ -52,10 +51,9 @@ export function takePart(term: Term): Promise<void> {
   });
 }
 
-export function doHomework(term: Term): Promise<void> {
-  const column = term.any(term.homework.slice(-3));
+export function doHomework(term: Term, column = term.any(term.homework.slice(-3)), phone = anyBrowser(term)) {
   const assignment = numberOf(column);
-  return onTwoPhones(term, column, async (token) => {
+  return onTwoPhones(term, column, phone, async (token) => {
     const student = term.model.studentAt(token);
     const isOpen = term.server.now < student.entryIn(column).until;
     term.tell(isOpen ? column.kind : 'too late', column, student, token);
