@@ -15,6 +15,7 @@ interface Column {
 
 const KEYS = generateKeyPairSync('rsa', { modulusLength: 2048 });
 const MEMBERSHIP = 'http://purl.imsglobal.org/vocab/lis/v2/membership';
+const PRESENTATION = 'https://purl.imsglobal.org/spec/lti/claim/launch_presentation';
 const PAGE_SIZE = 3;
 
 export const person = (given: string, family: string, more = {}) => ({
@@ -85,6 +86,11 @@ export class StandInLms {
   registrationAddress = (invitation: string): string =>
     `${invitation}?openid_configuration=${this.origin}/configuration&registration_token=secret`;
 
+  /** Moodle puts the user's session key into it. */
+  get returnUrl(): string {
+    return `${this.origin}/mod/lti/return.php?course=2&launch_container=3&instanceid=7&sesskey=Xk29sLq0Zt`;
+  }
+
   expireTokens = (): void => this.#tokens.clear();
 
   get scoresPosted(): number {
@@ -119,6 +125,9 @@ export class StandInLms {
       [CLAIM.deployment]: '1',
       [CLAIM.roles]: roles.map((one) => `${MEMBERSHIP}#${one}`),
       [CLAIM.context]: { id: '2', label: 'DS', title: 'Distributed Systems' },
+      [CLAIM.link]: { id: '7', title: 'Three Armies' },
+      [CLAIM.platform]: { product_family_code: 'moodle' },
+      [PRESENTATION]: { return_url: this.returnUrl },
       [CLAIM.members]: { context_memberships_url: `${this.origin}/members` },
       [CLAIM.grades]: { lineitems: `${this.origin}/lineitems?type_id=1` },
       ...this.claims,

@@ -55,6 +55,46 @@ test('a column that stops counting or is deleted is emptied', async () => {
   expect(lab()).toEqual({});
 });
 
+describe('while a student off the roster has work in a column', () => {
+  /** Ada has mistyped her name, and done the homework, which is now due. */
+  async function mistyped() {
+    const all = await withLab();
+    const { term } = all;
+    await term.teach({ type: 'set-joining', joining: 'anybody' });
+    await term.assign(term.now + DAY);
+    const { digest: seen } = await all.preview();
+    await term.homework(1, { name: 'Ada Byorn' }, [true, true, true]);
+    term.now += 2 * DAY;
+    return { ...all, seen, typo: await term.recordOf('Ada Byorn') };
+  }
+
+  test('no grade is previewed or sent, but a script gets the gradebook', async () => {
+    const { term, lms, teach, seen } = await mistyped();
+    expect((await teach('previewGrades', { again: false })).code).toBe('unclear-students');
+    expect((await teach('sendGrades', { again: false, seen })).code).toBe('unclear-students');
+    expect([lms.scoresPosted, lms.columns]).toEqual([0, []]);
+    expect(await term.table()).toContainEqual(['Ada Byorn', 100, expect.anything()]);
+  });
+
+  test.each([
+    ['merge-all', 100],
+    ['keep-apart', 0],
+  ])('after %s, the grades are sent, and the listed student has %i', async (type, grade) => {
+    const { lms, teach, typo, send } = await mistyped();
+    const command = type === 'merge-all' ? { type, records: [typo] } : { type, record: typo };
+    accepted(await teach('unclear', { command }));
+    await send();
+    expect(Object.values(lms.gradebook())).toEqual([{ Ada: grade, Bob: 0, Cy: 0 }, ALL_THREE]);
+  });
+
+  test('the other columns are sent if that one doesn’t count', async () => {
+    const { term, lms, send } = await mistyped();
+    await term.teach({ type: 'count-column', column: 'homework_1', on: false });
+    await send();
+    expect(Object.values(lms.gradebook())).toEqual([ALL_THREE]);
+  });
+});
+
 test('unfinished homework is blank until it is due, and then 0', async () => {
   const { term, lms, enter, send } = await connectedClass();
   await term.assign(term.now + DAY);
@@ -225,12 +265,13 @@ describe('when the LMS fails or hangs', () => {
   });
 
   test('the preview says so, and the class goes on while it waits', async () => {
-    const { term, lms, teach } = await withLab();
+    const { term, lms, teach, enter } = await withLab();
+    const { token } = accepted(await enter(ADA));
     const held = [];
     lms.interfere = (_, response) => held.push(response);
     const asking = teach('previewGrades', { again: false });
     await eventually(() => held.length > 0, 'the request to arrive');
-    await term.attend('Ada Byron');
+    await term.enter(token);
     await term.step('ticket');
     for (const response of held) response.sendStatus(502);
     expect(await asking).toMatchObject({ code: 'lms-down', params: { reason: expect.stringContaining('502') } });

@@ -95,7 +95,11 @@ export class ConnectedCourse {
     });
   }
 
-  /** Stores what leads students to the course. A student's launch changes nothing else. */
+  /** Stores what a launch says about the way to the course. Only one by the teaching team changes anything else. */
+  noteLaunch({ lms, address }: Course): Promise<Refused | null> {
+    return this.setEntrance({ ...(lms && { lms }), ...(address && { address }) });
+  }
+
   setEntrance(entrance: Pick<CourseEntrance, 'lms' | 'address'>): Promise<Refused | null> {
     return this.#inTurn(async () => {
       const { current } = this;

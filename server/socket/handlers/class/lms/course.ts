@@ -37,7 +37,8 @@ export const COURSE_HANDLERS = {
     const classroom = (await deps.classes.latest(code)) ?? found;
     if (classroom.course.current?.key !== launch.course.key) return refused('no-course');
     if (launch.role !== 'teacher') return refused('no-course-role');
-    const token = await teachersToken(classroom, launch, again, held);
+    const token =
+      (await classroom.course.noteLaunch(launch.course)) ?? (await teachersToken(classroom, launch, again, held));
     return token === null || typeof token === 'string' ? { ok: true, token } : token;
   }),
 
@@ -109,7 +110,8 @@ async function run(classroom: Classroom, command: CourseCommand, { launches }: L
 /** Null unless it is a web address that every student may be sent. Some of Moodle's addresses hold their user's session key. */
 function courseAddress(pasted: string): string | null {
   const url = URL.parse(pasted.trim());
-  const isSafe = url !== null && /^https?:$/.test(url.protocol) && url.username === '' && !/sesskey/i.test(url.href);
+  const isSafe =
+    url !== null && /^https?:$/.test(url.protocol) && url.username + url.password === '' && !/sesskey/i.test(url.href);
   return isSafe ? url.href : null;
 }
 
