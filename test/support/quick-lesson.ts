@@ -33,8 +33,13 @@ export async function assignLesson(term: TermClass, until: number | null = null)
       await term.book();
       return token;
     }
+    async function giveUp(): Promise<string> {
+      await player.do({ type: 'dawn', within: 0 });
+      return scored();
+    }
     return {
       player,
+      giveUp,
       /** Earns 100, and returns the browser's token. */
       async playWell(): Promise<string> {
         while (!player.view.ended) await player.do(modelMove(player.view));
@@ -43,8 +48,7 @@ export async function assignLesson(term: TermClass, until: number | null = null)
       /** Breaks a rule and gives up, which earns 0. */
       async playBadly(): Promise<string> {
         await player.do({ type: 'accept', to: ['A1', 'A2', 'A3'], n: 1, value: '06:00' });
-        await player.do({ type: 'dawn', within: 0 });
-        return scored();
+        return giveUp();
       },
     };
   };

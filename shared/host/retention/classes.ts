@@ -1,5 +1,6 @@
 /** The review of a class. Its games are never due by themselves: they go with the class, or when its own period for them ends. */
 import type { ClassEvent, ClassState } from '../../class/whole/types.ts';
+import { assignmentIn } from '../../class/homework/assignments.ts';
 import { scopesOf } from '../../class/marks/shelves.ts';
 import { dropMomentsOf } from '../../class/meetings/discussion/debrief-steps.ts';
 import { hasUnstoredGrades } from '../../class/meetings/rooms/games.ts';
@@ -77,16 +78,23 @@ async function claimGames({ store }: Sweep, { games }: ClassState): Promise<void
   await setAllDue(store, streams, Infinity);
 }
 
+/** Only the server's own limit deletes such a game. Otherwise a student could wait for a bad try to go, and begin again. */
+function isUnfinishedAttempt(state: ClassState, room: string): boolean {
+  const attempt = state.attempts.get(room);
+  return attempt?.result === null && assignmentIn(state, attempt.assignment) !== null;
+}
+
 /** The games to delete now, and when the next one may expire. */
 async function gameExpiries(
   sweep: Sweep,
   state: ClassState,
 ): Promise<{ readonly expired: readonly string[]; readonly nextAt: number }> {
-  const period = gameDays(state, sweep.limits) * DAY_MS;
   const inUse = sweep.inUse();
   const expired: string[] = [];
   let nextAt = Infinity;
-  for (const { session, at } of state.games.filter(({ gone }) => !gone)) {
+  for (const { session, at, room } of state.games.filter(({ gone }) => !gone)) {
+    const period =
+      (isUnfinishedAttempt(state, room) ? sweep.limits.longestDays : gameDays(state, sweep.limits)) * DAY_MS;
     const stream = sessionStream(session);
     // The first releases logged neither when a game began nor that it had expired, so such a game may be missing.
     const usedAt = at !== null && at + period >= sweep.now ? at : await lastUse(sweep, stream);

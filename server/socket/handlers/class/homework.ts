@@ -14,6 +14,7 @@ import {
   deadlineView,
   worksheetResults,
 } from '#shared/host/class/homework/assignment-views.ts';
+import { isLost } from '#shared/host/class/homework/attempts.ts';
 import { hashToken } from '#server/system/random-ids.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Answer } from '#shared/wire/wire.ts';
@@ -55,15 +56,10 @@ export const HOMEWORK_HANDLERS = {
     const request = { ...wish, token: hashToken(token) };
     const answerWith = (attempt: Attempt | Refused): Answer<'attempt'> =>
       'ok' in attempt ? attempt : { ok: true, code: attempt.room, token, number: attempt.number };
-    const resume = async () => {
-      const attempt = await attempts.resume(request);
-      return attempt && answerWith(attempt);
-    };
-    // The throttle may hold a request, while another of the student's browsers begins.
-    return (
-      (await resume()) ??
-      throttle.open('attempt', async () => (await resume()) ?? answerWith(await attempts.begin(request)))
-    );
+    const resumed = await attempts.resume(request);
+    return resumed
+      ? answerWith(resumed)
+      : throttle.open('attempt', async () => answerWith(await attempts.begin(request)));
   }),
 
   beginWorksheet: withClassCode(({ attempts, identities }, { assignment, token }, { throttle }) => {
@@ -129,7 +125,7 @@ function ownFields(classroom: Classroom, number: number, signedIn: SignedIn): Ow
     name: personalData.nameOf(record) ?? record.id,
     ...(needsPin(signedIn, joining) && { needsPin: true }),
     ...(state.worksheets.get(number)?.has(person) && { begun: true }),
-    ...(attempt && { attempt: { room: attempt.room, isOver: attempt.result !== null } }),
+    ...(attempt && !isLost(state, attempt) && { attempt: { room: attempt.room, isOver: attempt.result !== null } }),
     ...(!isAssignedTo(state, number, record) && { notAssigned: true }),
   };
 }

@@ -15,6 +15,7 @@ import {
   lastAttempt,
   lessonOf,
 } from '#shared/class/homework/attempts.ts';
+import type { HomeworkState } from '#shared/class/homework/types.ts';
 import { findClassGame } from '#shared/class/meetings/rooms/games.ts';
 import { examOf, type Lesson } from '#shared/learning/lessons/lesson.ts';
 import { roomStream, sessionStream } from '../../base/stream-names.ts';
@@ -50,6 +51,10 @@ interface AttemptGame {
 /** A full assignment still takes such a student. */
 const isExpected = (record: StudentRecord): boolean => record.listed !== null || isVerified(record);
 
+/** Whether the game was deleted before it had ended, so that the attempt can't be continued. */
+export const isLost = (state: HomeworkState, { session, result }: Attempt): boolean =>
+  result === null && session !== null && findClassGame(state, session) === null;
+
 export class Attempts {
   readonly #log: HomeworkLog;
   readonly #personalData: PersonalData;
@@ -77,14 +82,17 @@ export class Attempts {
   async resume(request: AttemptRequest): Promise<Attempt | Refused | null> {
     const found = this.#identities.find(request);
     if ('ok' in found) return found;
-    const attempt = lastAttempt(this.#log.decided, request.assignment, found.person, request.lesson);
-    // The room of an abandoned attempt is deleted in time.
-    const room = attempt?.result === null ? await this.#deps.rooms.find(attempt.room) : null;
-    if (attempt === undefined || room === null || room.state.phase === 'over') return null;
+    const { decided } = this.#log;
+    if (assignmentIn(decided, request.assignment) === null) return refused('unknown-assignment');
+    const attempt = lastAttempt(decided, request.assignment, found.person, request.lesson);
+    if (attempt?.result !== null || isLost(decided, attempt)) return null;
+    const room = await this.#deps.rooms.find(attempt.room);
+    if (room === null || room.state.phase === 'over') return null;
     const refusal = await new Promise<Refused | null>((resolve) => this.#log.writer.wait(resolve));
     return refusal ?? this.#enter(room, attempt);
   }
 
+  /** Begins an attempt, unless the student has an unfinished one by the time its room is ready. */
   async begin(request: AttemptRequest): Promise<Attempt | Refused> {
     const { assignment: number, role } = request;
     const { rooms, wallTime, ids } = this.#deps;
@@ -98,6 +106,8 @@ export class Attempts {
     const expected = this.#identities.find(request);
     if ('ok' in expected) return expected;
     const last = lastAttempt(this.#log.decided, number, expected.person, request.lesson);
+    const resumed = await this.resume(request);
+    if (resumed !== null) return resumed;
     if (request.lesson !== undefined && !this.#log.decided.worksheets.get(number)?.has(expected.person))
       return refused('no-worksheet');
     // Checks in advance, so that a refused request creates no room.
@@ -174,7 +184,7 @@ export class Attempts {
     return lesson === undefined ? null : findBuiltInLesson(this.#deps.protocols, lesson);
   }
 
-  /** Deletes one abandoned attempt, if there is one. */
+  /** Deletes one attempt that ended without a move, if there is one. */
   #makeRoom(assignment: number): void {
     const { rooms, log } = this.#deps;
     const spare = attemptToEvict(this.#log.decided, assignment, (code) => rooms.running(code)?.idleFor() ?? Infinity);
@@ -183,7 +193,7 @@ export class Attempts {
     this.#log.runInternal({ type: 'erase', session, due: false }, (refusal) => {
       if (refusal !== null) return;
       this.delete({ room, session }).catch((error: unknown) => {
-        log.error({ error, room }, 'failed to delete an abandoned attempt');
+        log.error({ error, room }, 'failed to delete an idle attempt');
       });
     });
   }

@@ -10,12 +10,14 @@ import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
 import type { AttemptView } from '#shared/wire/class-view.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
+import { attendByName } from '../../../../support/by-name.ts';
 import { eventually, metricAt } from '../../../../support/eventually.ts';
 import { instructorAt, type LiveInstructor } from '../../../../support/live-class.ts';
 import { LivePlayer } from '../../../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../../../support/live-server.ts';
 import { modelMove } from '../../../../support/scene-table.ts';
 import { scriptLesson } from '../../../../support/script-lesson.ts';
+import { accepted } from '../../../../support/term-class.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
@@ -65,21 +67,27 @@ async function handOutScripted(): Promise<void> {
   await instructor.rule({ type: 'assign', lesson: SCRIPTED.id, own: true, title: null, until: null });
 }
 
-/** Somebody at home, who is in no class. */
+/** A connection from home, which has entered no class. */
 function stranger(name = 'Li'): LivePlayer {
   const player = new LivePlayer(server.origin, name);
   open.push(player);
   return player;
 }
 
-const begin = (player: LivePlayer, rest: Partial<Requests['attempt']> = {}): Promise<Answer<'attempt'>> =>
-  player.request('attempt', { code, assignment: 1, name: 'Li', role: 'P1', token: newToken(), ...rest });
+/** Signs a new browser in under this name, and returns its token. */
+async function browserOf(name: string): Promise<string> {
+  const browser = stranger(name);
+  const request = { code, name, token: newToken(), fromHome: true };
+  return accepted(await attendByName((one) => browser.request('attend', one), request)).token;
+}
+
+const begin = (token: string, rest: Partial<Requests['attempt']> = {}): Promise<Answer<'attempt'>> =>
+  stranger().request('attempt', { code, assignment: 1, role: 'P1', token, ...rest });
 
 /** At the table of a new attempt. */
-async function playing(name = 'Li', token = newToken(), assignment = 1): Promise<LivePlayer> {
+async function playing(name = 'Li', assignment = 1): Promise<LivePlayer> {
   const player = stranger(name);
-  const begun = await begin(player, { name, token, assignment });
-  if (!begun.ok) throw new Error(begun.code);
+  const begun = accepted(await begin(await browserOf(name), { assignment }));
   player.code = begun.code;
   player.token = begun.token;
   expect(await player.enter()).toMatchObject({ ok: true });
@@ -169,42 +177,31 @@ describe('a student with the assignment’s link', () => {
 
   test('is sent no cues for the next move in a lesson of format version 1', async () => {
     await handOutScripted();
-    const player = await playing('Li', newToken(), 2);
+    const player = await playing('Li', 2);
     expect(player.room?.lesson).toMatchObject({ id: 'scripted' });
     expect(player.room?.you.part).toMatchObject({ cues: [], rests: false });
   });
 
-  test('cannot begin an attempt with an unknown class, assignment or seat, or an invalid name', async () => {
-    const player = stranger();
-    expect(await begin(player, { code: 'ZZZZZZ' })).toMatchObject({ code: 'unknown-class' });
-    expect(await begin(player, { assignment: 2 })).toMatchObject({ code: 'unknown-assignment' });
-    expect(await begin(player, { name: ' \u200b ' })).toMatchObject({ code: 'bad-name' });
-    expect(await begin(player, { role: 'A3' })).toMatchObject({ code: 'no-such-seat' });
-    expect(await player.request('assignment', { code, assignment: 9 })).toMatchObject({ code: 'unknown-assignment' });
+  test('cannot begin an attempt with an unknown class, assignment or seat, or without signing in', async () => {
+    const token = await browserOf('Li');
+    expect(await begin(token, { code: 'ZZZZZZ' })).toMatchObject({ code: 'unknown-class' });
+    expect(await begin(token, { assignment: 2 })).toMatchObject({ code: 'unknown-assignment' });
+    expect(await begin(token, { role: 'A3' })).toMatchObject({ code: 'no-such-seat' });
+    for (const other of [newToken(), instructor.token]) expect(await begin(other)).toMatchObject({ code: 'bad-token' });
+    const looked = await stranger().request('assignment', { code, assignment: 9 });
+    expect(looked).toMatchObject({ code: 'unknown-assignment' });
     expect(await results()).toEqual([]);
   });
 
-  test('gets the same attempt by retrying with the same token, also after a restart', async () => {
-    const token = newToken();
-    const first = await begin(stranger(), { token });
-    const again = await begin(stranger(), { token });
-    expect(first).toMatchObject({ ok: true, number: 1 });
-    expect(again).toEqual(first);
-    await server.close();
-    server = await startServer({ store, wallTime: () => today });
-    expect(await begin(stranger(), { token })).toEqual(first);
-    expect(await begin(stranger(), { as: token })).toMatchObject({ ok: true, number: 2 });
-  });
-
   /** The server starts anew, and so many more attempts were begun and left. */
-  async function abandon(count: number, person: (i: number) => string): Promise<void> {
+  async function abandon(count: number): Promise<void> {
     await server.close();
     const stream = classStream(code);
     const lines = Array.from({ length: count }, (_, i) =>
       JSON.stringify({
         type: 'attempted',
         assignment: 1,
-        person: person(i),
+        person: `p${i + 3}`,
         token: `t${i}`,
         room: `R${i}`,
         role: 'P1',
@@ -215,20 +212,17 @@ describe('a student with the assignment’s link', () => {
     server = await startServer({ store, wallTime: () => today });
   }
 
-  test('can still begin an attempt after many that were abandoned under their name, or refused', async () => {
-    const { token: as } = await begin(stranger());
-    await abandon(60, () => 'p1');
-    const pest = stranger();
-    for (let i = 0; i < 10; i += 1) expect(await begin(pest, { assignment: 9 })).toMatchObject({ ok: false });
-    expect(await begin(stranger(), { as })).toMatchObject({ ok: true, number: 62 });
-  });
-
-  test('attempts under invented names do not close an assignment: an abandoned one is deleted with its name', async () => {
-    const room = roomStream((await playing('Nobody')).code);
-    await abandon(MAX_ATTEMPTS - 1, (i) => `p${i + 2}`);
-    expect(await begin(stranger())).toMatchObject({ ok: true, number: 1 });
-    await eventually(async () => (await store.read(room)).length === 0, 'the end of its room');
-    expect([...(await store.names(classStream(code))).values()]).toEqual(['Li']);
+  test('can begin a full assignment in place of an attempt that ended without a move, but never of an unfinished one', async () => {
+    const unfinished = await playing('Wang');
+    await unfinished.do({ type: 'accept', to: ALL, n: 1, value: '06:00' });
+    const idle = await playing('Nobody');
+    await end(idle);
+    await scored(1);
+    await abandon(MAX_ATTEMPTS - 2);
+    expect(await begin(await browserOf('Li'))).toMatchObject({ ok: true, number: 1 });
+    await eventually(async () => (await store.read(roomStream(idle.code))).length === 0, 'the end of its room');
+    expect(await begin(await browserOf('Bo'))).toMatchObject({ code: 'attempts-used' });
+    expect(await begin(unfinished.token)).toMatchObject({ code: unfinished.code, number: 1 });
   });
 });
 
@@ -275,7 +269,7 @@ describe('an attempt’s result', () => {
   test('is numbered per person, and is empty for an unfinished attempt', async () => {
     const first = await playing('Li');
     await end(first);
-    await begin(stranger(), { as: first.token });
+    await begin(first.token);
     await playing('Wang');
     await scored(1);
     expect((await results()).map(({ person, number, result }) => [person, number, result?.outcome ?? null])).toEqual([
@@ -314,7 +308,7 @@ describe('an attempt’s result', () => {
 
   test('in a lesson of format version 1, only the first answer given after the question is due counts', async () => {
     await handOutScripted();
-    const player = await playing('Li', newToken(), 2);
+    const player = await playing('Li', 2);
     const say = (question: number, answer: boolean) => player.arrange({ type: 'reply', question, answer });
     // Before anything has happened: it is logged, and counts for nothing.
     expect(await say(1, true)).toEqual({ ok: true });
@@ -364,16 +358,17 @@ describe('the instructor', () => {
   test('can close an assignment, which refuses new attempts but still scores a running one', async () => {
     const player = await playing();
     await instructor.rule({ type: 'set-assignment', assignment: 1, open: false, until: null });
-    for (const who of [{ as: player.token }, { name: 'Wang' }])
-      expect(await begin(stranger(), who)).toMatchObject({ code: 'assignment-closed' });
+    const wang = await browserOf('Wang');
+    expect(await begin(wang)).toMatchObject({ code: 'assignment-closed' });
     const looked = await stranger().request('assignment', { code, assignment: 1 });
     expect(looked).toMatchObject({ ok: true, assignment: { open: false } });
     await end(player);
     await scored(1);
+    expect(await begin(player.token)).toMatchObject({ code: 'assignment-closed' });
     await instructor.rule({ type: 'set-assignment', assignment: 1, open: true, until: today + 1000 });
-    expect(await begin(stranger(), { as: player.token })).toMatchObject({ ok: true });
+    expect(await begin(player.token)).toMatchObject({ ok: true });
     today += 1000;
-    expect(await begin(stranger(), { as: player.token })).toMatchObject({ code: 'assignment-closed' });
+    expect(await begin(wang)).toMatchObject({ code: 'assignment-closed' });
   });
 
   test('can delete an assignment with its names, while a running game goes on', async () => {
@@ -382,7 +377,7 @@ describe('the instructor', () => {
     await instructor.rule({ type: 'drop-assignment', assignment: 1 });
     expect(instructor.desk.assignments).toEqual([]);
     expect(await instructor.request('results', { assignment: 1 })).toMatchObject({ code: 'unknown-assignment' });
-    expect(await begin(stranger())).toMatchObject({ code: 'unknown-assignment' });
+    expect(await begin(player.token)).toMatchObject({ code: 'unknown-assignment' });
     await eventually(async () => !(await store.names(classStream(code))).has('p1'), 'the name to be forgotten');
     expect(await store.names(`room/${player.code}`)).toEqual(new Map());
     await end(player);

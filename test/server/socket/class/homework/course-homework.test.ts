@@ -21,7 +21,7 @@ beforeEach(async () => {
   instructor = instructorAt(server);
   sheet = { code: await instructor.openClass(), ...scope, token: newToken() };
   student = new LiveStudent(server.origin, 'Li');
-  await student.attend(sheet.code, 'Li');
+  await student.attend(sheet.code, 'Li', sheet.token);
 });
 afterEach(async () => {
   student.close();
@@ -35,7 +35,7 @@ const row = async () => (await instructor.request('gradebook', {})).gradebook.ro
 
 async function begin(task) {
   await instructor.rule(assigning(task));
-  await student.request('beginWorksheet', { ...sheet, as: student.token });
+  await student.request('beginWorksheet', sheet);
 }
 
 async function answer(index) {

@@ -1,4 +1,4 @@
-/** Whose deadline the server gives to a student who has only typed a name, and to everybody else. */
+/** Whose deadline the server gives to a student, and to everybody else. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
@@ -30,11 +30,8 @@ async function moveSection(until) {
   for (const assignment of [1, 2]) await term.teach({ type: 'set-section-deadline', assignment, section: 'A', until });
 }
 
-async function beginBoth(name) {
-  const as = await term.attend(name);
-  const { token: sheet } = accepted(await term.begin(1, { as }));
-  const wish = { code: term.code, assignment: 2, as, role: oneOfficer.seats[0], token: newToken() };
-  return { sheet, attempt: accepted(await term.phone.request('attempt', wish)).token };
+async function beginWorksheet(name) {
+  return accepted(await term.begin(1, { name })).token;
 }
 
 test.each([
@@ -42,31 +39,27 @@ test.each([
   ['an earlier extension, which never shortens her time', -2, 0, extend],
   ['her section’s later deadline', 2, 2, moveSection],
   ['her section’s earlier deadline', -2, -2, moveSection],
-])('a worksheet’s or an attempt’s token gives a student’s own deadline after %s', async (_, set, own, change) => {
-  const mei = await beginBoth('Mei Lin');
-  const bo = await beginBoth('Bo Lee');
+])('a student’s browser is given her own deadline after %s', async (_, set, own, change) => {
+  const mei = await beginWorksheet('Mei Lin');
+  const bo = await beginWorksheet('Bo Lee');
   await change(due + set * DAY);
   for (const days of [-1, 1, 3]) {
     term.now = due + days * DAY;
     const deadline = { until: due + own * DAY, open: days < own, now: term.now };
-    for (const card of [await cardOf(1, mei.sheet), await cardOf(2, mei.attempt)]) {
-      expect(card).toMatchObject({ ...deadline, yours: true });
-      expect(card).not.toHaveProperty('name');
-    }
-    const request = { code: term.code, assignment: 1, token: mei.sheet };
+    for (const card of [await cardOf(1, mei), await cardOf(2, mei)])
+      expect(card).toMatchObject({ ...deadline, yours: true, name: 'Mei Lin' });
+    const request = { code: term.code, assignment: 1, token: mei };
     expect(accepted(await term.phone.request('worksheet', request)).deadline).toEqual(deadline);
-    expect(await cardOf(1, bo.sheet)).toMatchObject({ until: due, open: days < 0, yours: true });
+    expect(await cardOf(1, bo)).toMatchObject({ until: due, open: days < 0, yours: true });
   }
 });
 
-test('a stranger, another homework’s token and a signed-out token get only the class’s deadline', async () => {
-  const mei = await beginBoth('Mei Lin');
+test('a stranger and a signed-out browser get only the class’s deadline', async () => {
+  const mei = await beginWorksheet('Mei Lin');
   await extend(due + DAY);
   const strangers = await cardOf(1);
   expect(strangers).toMatchObject({ until: due, now: term.now });
   expect(strangers).not.toHaveProperty('yours');
-  for (const as of [newToken(), mei.attempt]) expect(await cardOf(1, as)).toEqual(strangers);
-  await term.teach({ type: 'require-links', on: true });
-  expect(await cardOf(1, mei.sheet)).toEqual(await cardOf(1));
-  expect(await cardOf(2, mei.attempt)).toEqual(await cardOf(2));
+  accepted(await term.phone.request('revokeToken', { code: term.code, token: mei }));
+  for (const as of [newToken(), mei]) expect(await cardOf(1, as)).toEqual(strangers);
 });

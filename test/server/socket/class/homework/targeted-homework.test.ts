@@ -1,9 +1,9 @@
 /** Homework for some of the students: who sees it, who can begin it, and what it means for everybody else's marks. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { newToken } from '#server/system/random-ids.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { fetchDetailColumns } from '#client/class/marks/exports/column-details.ts';
 import { gradeFile } from '#client/class/marks/exports/grade-files.ts';
-import { newToken } from '#server/system/random-ids.ts';
 import { averageOf } from '#shared/class/marks/gradebook.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { accepted, DAY, entry, TermClass } from '../../../../support/term-class.ts';
@@ -42,7 +42,7 @@ test('of the students in a class, only the chosen see targeted homework and can 
   expect(await cardFor(bo)).toMatchObject({ notAssigned: true });
   const before = await term.records();
   expect(await term.begin(1, { as: bo })).toMatchObject({ code: 'not-assigned' });
-  const attempt = { code: term.code, assignment: 2, role: oneOfficer.seats[0], token: newToken(), as: bo };
+  const attempt = { code: term.code, assignment: 2, role: oneOfficer.seats[0], token: bo };
   expect(await term.phone.request('attempt', attempt)).toMatchObject({ code: 'not-assigned' });
   expect(await term.records()).toEqual(before);
 

@@ -5,6 +5,7 @@ import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import type { PlayerView } from '#shared/protocols/two-phase-commit/view.ts';
 import { promptOf } from '../../../../support/any-committer.ts';
+import { PIN } from '../../../../support/by-name.ts';
 import { instructorAt, type LiveInstructor } from '../../../../support/live-class.ts';
 import { LivePlayer } from '../../../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../../../support/live-server.ts';
@@ -15,12 +16,15 @@ let server: LiveServer;
 let instructor: LiveInstructor;
 let player: LivePlayer;
 let code: string;
+let token: string;
 
 beforeEach(async () => {
   server = await startServer();
   instructor = instructorAt(server);
   player = new LivePlayer(server.origin, 'Li');
   code = await instructor.openClass();
+  token = newToken();
+  await player.request('attend', { code, token, name: 'Li', newPin: PIN, fromHome: true });
 });
 afterEach(async () => {
   player.close();
@@ -52,7 +56,7 @@ async function play(begun, isRight = true) {
 
 test('a lesson on two-phase commit is played at home and marked on its concepts', async () => {
   await instructor.rule({ type: 'assign', lesson: 'all-or-none', own: false, title: null, until: null });
-  const begun = await player.request('attempt', { code, assignment: 1, name: 'Li', role: 'P1', token: newToken() });
+  const begun = await player.request('attempt', { code, assignment: 1, role: 'P1', token });
   await play(begun);
   await instructor.until(() => instructor.desk.assignments[0]?.scored === 1, 'the result');
   expect(await instructor.request('marks', { scope: { assignment: 1 } })).toMatchObject({
@@ -63,8 +67,8 @@ test('a lesson on two-phase commit is played at home and marked on its concepts'
 test('its puzzles are graded by the share solved', async () => {
   const task = { kind: 'puzzles', puzzles: ['majority-commit', 'leave-after-yes'] } as const;
   await instructor.rule({ type: 'assign', task, title: null, until: null });
-  const sheet = { code, assignment: 1, token: newToken() };
-  await player.request('beginWorksheet', { ...sheet, name: 'Li' });
+  const sheet = { code, assignment: 1, token };
+  await player.request('beginWorksheet', sheet);
   const command = {
     type: 'solve',
     puzzle: 'majority-commit',
@@ -79,13 +83,12 @@ test('its puzzles are graded by the share solved', async () => {
 test.each([true, false])('a lesson of a chapter counts only if it reaches all its goals: %s', async (isRight) => {
   const task = { kind: 'course', items: ['majority-commit', 'all-or-none'], concepts: [] };
   await instructor.rule({ type: 'assign', task, title: null, until: null });
-  const sheet = { code, assignment: 1, token: newToken() };
-  await player.request('beginWorksheet', { ...sheet, name: 'Li' });
-  const attempt = (lesson, token = sheet.token, role = 'P1') =>
-    player.request('attempt', { ...sheet, token: newToken(), role, worksheet: { token, lesson } });
+  const sheet = { code, assignment: 1, token };
+  await player.request('beginWorksheet', sheet);
+  const attempt = (lesson, more = {}) => player.request('attempt', { ...sheet, role: 'P1', lesson, ...more });
   expect(await attempt('the-notebook')).toMatchObject({ code: 'unknown-assignment' });
-  expect(await attempt('all-or-none', newToken())).toMatchObject({ code: 'bad-token' });
-  expect(await attempt('all-or-none', sheet.token, 'A1')).toMatchObject({ code: 'no-such-seat' });
+  expect(await attempt('all-or-none', { token: newToken() })).toMatchObject({ code: 'bad-token' });
+  expect(await attempt('all-or-none', { role: 'A1' })).toMatchObject({ code: 'no-such-seat' });
   await play(await attempt('all-or-none'), isRight);
   const results = () => instructor.request('results', { assignment: 1 });
   await eventually(async () => (await results()).attempts[0].result !== null, 'the result');
