@@ -67,8 +67,7 @@ for (const [kind, create, isThere] of DATABASES)
     let db, term, before;
     const state = async () => ({
       table: await term.table(),
-      // A record that is lost loses its devices too.
-      records: (await term.records()).map(({ unapproved: _, ...record }) => record),
+      records: await term.records(),
       links: await term.instructor.request('links', {}),
       damaged: (await term.desk()).damaged,
     });

@@ -7,6 +7,7 @@ import { openDataFolder } from '#server/store/open-data-folder.ts';
 import { openPostgres } from '#server/store/open-postgres.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { isInstalled } from '../../../tools/programs.ts';
+import { PIN } from '../../support/by-name.ts';
 import { eventually } from '../../support/eventually.ts';
 import { LiveInstructor } from '../../support/live-class.ts';
 import { startServer } from '../../support/live-server.ts';
@@ -111,7 +112,7 @@ test.runIf(isInstalled('PostgreSQL'))(
     const owner = server.tab();
     const inRoom = server.tab();
     const code = await owner.openClass();
-    accepted(await server.tab().request('attend', { code, name: 'Ada', token: newToken() }));
+    accepted(await server.tab().request('attend', { code, name: 'Ada', token: newToken(), newPin: PIN }));
     accepted(await owner.teach({ type: 'seat', all: true }));
     await owner.until(() => owner.desk.rooms.length > 0, 'a room');
     const [room] = owner.desk.rooms;

@@ -56,7 +56,10 @@ test('the preview of a personal link names its student and changes nothing', asy
   await phone.attend(code, 'Ann Lee');
   const { links } = await instructor.request('links', {});
   const scanner = new LiveStudent(server.origin, 'scanner');
-  const preview = (link) => scanner.request('signIn', { code, link, preview: true });
+  const token = newToken();
+  const signIn = (secret, more = {}) =>
+    scanner.request('signIn', { code, token, by: { kind: 'link', secret }, ...more });
+  const preview = (link) => signIn(link, { preview: true });
 
   const before = await store.lengths([classStream(code)]);
   expect(await Promise.all([...links.map(({ link }) => link), phone.token].map(preview))).toMatchObject([
@@ -67,6 +70,6 @@ test('the preview of a personal link names its student and changes nothing', asy
   expect(await phone.enterClass(code, phone.token)).toMatchObject({ ok: true });
   expect(await store.lengths([classStream(code)])).toEqual(before);
 
-  await scanner.request('signIn', { code, link: links[1].link });
+  await signIn(links[1].link);
   expect(await preview(links[1].link)).toMatchObject({ in: true });
 });

@@ -91,25 +91,20 @@ test('an assistant gets only their sections’ games, and a withdrawn key gets n
   expect(await open(owner)).toMatchObject({ ok: true });
 });
 
-test.each([
-  ['paired', ({ term, tokens }, token) => term.pair(tokens[0], token)],
-  ['approved', ({ term }) => term.records({ type: 'approve', who: 's3' })],
-])('a student’s second device gets her games once it is %s, and the first keeps them', async (_, connect) => {
-  const scene = await teamClass(undefined, { isPlayed: true });
-  const { term, session, tokens } = scene;
+test('every browser of a student gets her games, until it is signed out', async () => {
+  const { term, session, tokens } = await teamClass(undefined, { isPlayed: true });
   const laptop = await term.attend('Ada');
   async function gamesOf(token: string) {
     const { games } = (await post(term, '/shares/games', { code: term.code, token })).body;
     const { ok, place } = (await post(term, '/shares/game', { code: term.code, token, session })).body;
-    return { listed: games.map((game) => game.session), ok, place };
+    return { listed: games?.map((game) => game.session), ok, place };
   }
   const own = { listed: [session], ok: true, place: 'P1' };
-  expect([await gamesOf(tokens[0]), await gamesOf(laptop)]).toEqual([own, { listed: [], ok: false }]);
-  await connect(scene, laptop);
-  const tablet = await term.pair(laptop);
   await term.nextMeeting();
   await term.restart();
-  for (const token of [tokens[0], laptop, tablet]) expect(await gamesOf(token)).toEqual(own);
+  for (const token of [tokens[0], laptop]) expect(await gamesOf(token)).toEqual(own);
+  await term.phone.request('revokeToken', { code: term.code, token: laptop });
+  expect([await gamesOf(tokens[0]), await gamesOf(laptop)]).toEqual([own, { ok: false }]);
 });
 
 test('in a game that mixes sections, an assistant gets the names of their own section only', async () => {

@@ -7,6 +7,7 @@ import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
 import { NEWEST_GENERATOR } from '#shared/learning/questions/question.ts';
 import { lessons } from '#shared/protocols/two-phase-commit/lessons/lessons.ts';
 import { oneRaid } from '#shared/protocols/two-phase-commit/lessons/one-raid.ts';
+import { PIN } from '../../support/by-name.ts';
 import { promptOf } from '../../support/any-committer.ts';
 import { instructorAt } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
@@ -75,7 +76,8 @@ test.each(lessons.builtIn)(
     expect(await instructor.request('teach', { id: instructor.newId(), command })).toMatchObject({ ok: true });
     const player = arrive('Li');
     const token = newToken();
-    const begun = await player.request('attempt', { code, assignment: 1, name: 'Li', role, token });
+    await player.request('attend', { code, token, name: 'Li', newPin: PIN, fromHome: true });
+    const begun = await player.request('attempt', { code, assignment: 1, role, token });
     if (!begun.ok) expect.fail(begun.code);
     Object.assign(player, { code: begun.code, token: begun.token });
     await player.enter();

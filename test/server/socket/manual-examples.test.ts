@@ -52,12 +52,13 @@ test('a script sets up a class, and another reads the mark of the student who ha
   const [, link] = new RegExp(`^Ada Lovelace: .*/class/${code}#(.+)$`, 'm').exec(printed);
 
   const ada = new LiveStudent(server.origin, 'Ada');
-  await ada.request('signIn', { code, link });
-  await ada.enterClass(code, link);
+  const browser = newToken();
+  await ada.request('signIn', { code, token: browser, by: { kind: 'link', secret: link } });
+  await ada.enterClass(code, browser);
   expect(ada.desk).toMatchObject({ className: 'Distributed Systems', homework: [{ title: 'Week 1' }] });
 
-  const sheet = { code, assignment: 1, token: newToken() };
-  await ada.request('beginWorksheet', { ...sheet, as: link });
+  const sheet = { code, assignment: 1, token: browser };
+  await ada.request('beginWorksheet', sheet);
   const send = async (command) => (await ada.request('worksheet', { ...sheet, command })).worksheet.quiz;
   let quiz;
   do {

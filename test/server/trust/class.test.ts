@@ -58,6 +58,7 @@ function instructorsRequests({ room, session }: Pick<School, 'room' | 'session'>
   const commands: readonly ClassCommand[] = [
     { type: 'settle', settings: CLASS_DEFAULTS },
     { type: 'lock', on: true },
+    { type: 'set-joining', joining: 'no-pin' },
     { type: 'seat', all: true },
     { type: 'move', student, place: { room, seat: 'A1', role: 'player' } },
     { type: 'move', student, place: null },
@@ -75,7 +76,9 @@ function instructorsRequests({ room, session }: Pick<School, 'room' | 'session'>
     ...commands.map((command, i): Asking => ['teach', { id: `command-${i}-${student}`, command }]),
     ['relink', { token: newToken() }],
     ['records', { command: { type: 'let-in', students: [student] } }],
-    ['records', { command: { type: 'discard-work', record: `r${student}`, who: student } }],
+    ['records', { command: { type: 'replace-link', record: `r${student}` } }],
+    ['unclear', { command: { type: 'merge', from: `r${student}`, into: 'rs1' } }],
+    ['mergeTries', { from: `r${student}`, into: 'rs1' }],
     ['nameStudent', { student, name: 'Mallory' }],
     ['nameStudent', { student, name: null }],
     ['roster', { students: listed('Mallory'), only: true }],

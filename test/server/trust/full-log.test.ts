@@ -2,6 +2,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { PIN } from '../../support/by-name.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { instructorAt, LiveStudent, QUICK, studentsAt } from '../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
@@ -50,7 +51,9 @@ test('a class whose log is full warns and refuses more work, but people still ge
   expect(await instructor.teach(assign)).toMatchObject({ ok: false, code: 'log-full' });
   await instructor.until(() => instructor.desk.warnings[0]?.used === 100, 'the warning');
   expect(instructor.desk.warnings).toEqual([{ limit: 'size', used: 100, most: 100 }]);
-  expect(await other.request('attend', { code, name: 'New', token: newToken() })).toMatchObject({ code: 'log-full' });
+  expect(await other.request('attend', { code, name: 'New', token: newToken(), newPin: PIN })).toMatchObject({
+    code: 'log-full',
+  });
 
   expect(await other.request('study', { id: 'a-command', command: { type: 'leave' } })).toMatchObject({ ok: true });
   student.close();

@@ -2,6 +2,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { LIMITS } from '#server/limits/limits.ts';
 import { networkOf } from '#server/system/client-address.ts';
 import { newToken } from '#server/system/random-ids.ts';
+import { PIN } from '../../support/by-name.ts';
 import { eventually } from '../../support/eventually.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { instructorAt, LiveStudent } from '../../support/live-class.ts';
@@ -87,7 +88,9 @@ describe('guessing room codes, class codes and tokens', () => {
     stranger()
       .request('look', wrongCode(2))
       .catch(() => undefined);
-    expect(await stranger().request('attend', { code, name: 'Ann', token: newToken() })).toMatchObject({ ok: true });
+    expect(await stranger().request('attend', { code, name: 'Ann', token: newToken(), newPin: PIN })).toMatchObject({
+      ok: true,
+    });
     expect(await stranger().request('join', { code: host.code, name: 'Bea' })).toMatchObject({ ok: true });
   });
 

@@ -1,8 +1,9 @@
 /** Whatever somebody asks for, as fast as a socket can: what it adds to the logs is bounded. */
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import type { ClassCommand } from '#shared/class/whole/types.ts';
 import type { StudentCommand } from '#shared/class/meetings/types.ts';
 import { STAGES } from '#shared/class/meetings/discussion/discussion.ts';
+import { LIMITS } from '#server/limits/limits.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { systemClock } from '#server/system/system-clock.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
@@ -14,7 +15,9 @@ import { MOVE_SCHEMAS } from '#shared/protocols/paxos/room/hosting.ts';
 import type { RoomCommand } from '#shared/engine/room/commands.ts';
 import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import { ENGINE_COMMANDS, requestSchemas, type RequestName, type WireCommand } from '#shared/wire/schemas.ts';
-import { instructorAt, QUICK, studentsAt, type LiveInstructor, type LiveStudent } from '../../support/live-class.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
+import { PIN } from '../../support/by-name.ts';
+import { instructorAt, LiveStudent, QUICK, studentsAt, type LiveInstructor } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, settingsWith, type LiveTable } from '../../support/live-table.ts';
@@ -287,7 +290,7 @@ describe('in a class', () => {
       'grade-by': (i) => teach({ type: 'grade-by', mark: i % 2 === 0 ? 'participation' : 'understanding' }),
       'count-column': (i) => teach({ type: 'count-column', column: 'meeting_1', on: i % 2 === 1 }),
       'end-rehearsal': () => teach({ type: 'end-rehearsal' }),
-      'require-links': (i) => teach({ type: 'require-links', on: i % 2 === 0 }),
+      'set-joining': (i) => teach({ type: 'set-joining', joining: i % 2 === 0 ? 'no-pin' : 'anybody' }),
       'add-section': (i) => teach({ type: 'add-section', section: `S${i}` }),
       'rename-section': (i) => teach({ type: 'rename-section', section: `S${i + 1}`, to: `S${i + 2}` }),
       'move-to-section': (i) => teach({ type: 'move-to-section', records: ['rs1'], section: i % 2 ? null : 'S0' }),
@@ -392,19 +395,17 @@ describe('in a class', () => {
       // It is opened in turns with attempts, and a worksheet has a fixed number of questions or puzzles.
       beginWorksheet: null,
       worksheet: null,
-      // It is opened in turns with attempts too.
-      pair: null,
-      // One line for each device that has joined.
-      namesake: null,
+      // Each logs one short line, and they take turns like attempts.
+      signIn: null,
+      setPin: null,
       // Its hashing is throttled in the same way, and it pays like `relink`.
       passphrase: null,
       // It adds what `relink` adds, and both pay together.
       recover: null,
-      // One line for each token that `recover` has added.
+      // One line for each token that `recover`, a launch or a sign-in has added.
       revokeToken: null,
       // Each needs an account at the provider, and logs a line only when that account is tied, waits or is answered.
       tieAccount: null,
-      accountLink: null,
       waitingAccounts: null,
       // Each needs an account in a registered LMS, and logs a line or two only when that account is tied, waits or is answered.
       enterCourse: null,
@@ -448,10 +449,12 @@ describe('in a class', () => {
               : { type: 'relink', colleague: 't1', token: newToken() },
         }),
       links: () => instructor.request('links', {}),
-      signIn: async () => {
-        const answer = await instructor.request('links', {});
-        await guest.request('signIn', { code: instructor.code, link: answer.ok ? (answer.links[0]?.link ?? '') : '' });
+      unclear: async (i) => {
+        await guest.request('attend', { code, name: 'Student 1', namesake: true, token: newToken(), newPin: PIN });
+        const records = (await instructor.request('unclear', {})).students.map(({ record }) => record);
+        await instructor.request('unclear', { command: { type: i % 2 ? 'merge-all' : 'keep-all-apart', records } });
       },
+      mergeTries: null,
       uploads: (i) =>
         instructor.request('uploads', {
           command:
@@ -485,20 +488,18 @@ describe('in a class', () => {
         await guest.request('claim', { code: room, name: 'guest', token: newToken(), again: false });
         await host.request('answerClaim', { claim: i + 1, admit: true, room });
       },
-      pinStatus: null,
       beginLaunch: null,
       finishLaunch: null,
       courseRoster: null,
       previewGrades: null,
       sendGrades: null,
       sentGrades: null,
-      offerPin: () => guest.request('offerPin', { code, token: students[0].token }),
       join: (i) => guest.request('join', { code: room, name: `guest ${i}` }),
-      attend: (i) => guest.request('attend', { code, name: `guest ${i}`, token: newToken() }),
+      attend: (i) => guest.request('attend', { code, name: `guest ${i}`, token: newToken(), newPin: PIN }),
       dropName: async (i) => {
         const given = newToken();
-        await guest.request('attend', { code, name: `mistake ${i}`, token: given });
-        await guest.request('attend', { code, name: `correction ${i}`, token: newToken() });
+        await guest.request('attend', { code, name: `mistake ${i}`, token: given, newPin: PIN });
+        await guest.request('attend', { code, name: `correction ${i}`, token: newToken(), newPin: PIN });
         await guest.request('dropName', { code, token: given });
       },
       roster: (i) => instructor.request('roster', { students: [], only: i % 2 === 0 }),
@@ -510,6 +511,14 @@ describe('in a class', () => {
     };
     expect(Object.keys(requests).sort()).toEqual(Object.keys(REQUESTS).sort());
     await expectEachBounded(requests, AT_ONCE);
+  });
+
+  test('wrong PINs add to the log only until the name takes no more', async () => {
+    const { code } = instructor;
+    const guess = (i: number) =>
+      students[1].request('attend', { code, name: 'Student 1', token: newToken(), pin: String(700_000 + i) });
+    await expectEachBounded({ attend: guess }, 100);
+    expect(await guess(0)).toMatchObject({ code: 'too-many-pins' });
   });
 
   test('no student’s command makes a log grow without bound', async () => {
@@ -546,4 +555,29 @@ describe('in a class', () => {
     };
     await expectBounded(commands, REQUESTS.study.entries.command, AT_ONCE);
   });
+});
+
+test.each(['attend', 'signIn', 'setPin'])('a connection that repeats %s is slowed to its turns', async (name) => {
+  const clock = fakeClock();
+  const small = await startServer({ clock, limits: { roomsPerConnection: 3 } });
+  onTestFinished(() => small.close());
+  const instructor = instructorAt(small);
+  const code = await instructor.openClass();
+  const student = new LiveStudent(small.origin, 'student');
+  const token = newToken();
+  await student.request('attend', { code, name: 'Ann', token, newPin: PIN });
+  const [{ link: secret }] = (await instructor.request('links', {})).links;
+  const fields = {
+    attend: () => ({ name: 'Ann', token: newToken(), pin: PIN }),
+    signIn: () => ({ token: newToken(), by: { kind: 'link', secret }, mine: true }),
+    setPin: () => ({ token, pin: PIN }),
+  }[name];
+  for (let i = 0; i < 4; i += 1) expect(await student.request(name, { code, ...fields() })).toMatchObject({ ok: true });
+  let isAnswered = false;
+  const next = student.request(name, { code, ...fields() }).finally(() => (isAnswered = true));
+  await student.request('links', {});
+  await instructor.request('links', {});
+  expect(isAnswered).toBe(false);
+  clock.advance(LIMITS.roomMs);
+  expect(await next).toMatchObject({ ok: true });
 });

@@ -157,9 +157,8 @@ test('the server verifies each warm-up solution by replaying it, and shows one o
 });
 
 describe('homework', () => {
-  async function open({ token: as }: LiveStudent) {
-    const token = newToken();
-    expect(await bo.request('beginWorksheet', { code, assignment: 1, as, token })).toMatchObject({ ok: true });
+  async function open({ token }: LiveStudent) {
+    expect(await bo.request('beginWorksheet', { code, assignment: 1, token })).toMatchObject({ ok: true });
     return (command?: WorksheetCommand) =>
       bo.request('worksheet', { code, assignment: 1, token, ...(command && { command }) });
   }
@@ -208,7 +207,7 @@ describe('homework', () => {
     expect(await instructor.request('marks', { scope: { assignment: 1 } })).toMatchObject({
       marks: { p1: { understanding: 100, participation: 100 } },
     });
-    const attempt = { code, assignment: 1, name: 'Ada', role: 'P1', token: newToken() } as const;
+    const attempt = { code, assignment: 1, role: 'P1', token: ada.token } as const;
     expect(await bo.request('attempt', attempt)).toMatchObject({ code: 'unknown-assignment' });
   });
 });

@@ -150,17 +150,15 @@ test('the next agenda skips the briefing but keeps its length, and a double pres
   expect(agenda.steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0)).toBe(20);
 });
 
-test('an absent student on a new device gets a seat in a locked class once the instructor lets them in', async () => {
+test('an absent student who comes back in a new browser takes part in a locked class at once', async () => {
   await nextMeeting();
   await instructor.rule({ type: 'lock', on: true });
   await comeBackOn(7);
   const phone = new LiveStudent(server.origin, 'new phone');
-  expect(await phone.attend(code, 'Student 1')).toMatchObject({ provisional: true });
-  expect(phone.desk).toMatchObject({ lockedOut: true, absent: true });
-  await instructor.until(() => instructor.desk.lockedOut?.length === 1, 'the device that is locked out');
-  await instructor.request('records', { command: { type: 'let-in', students: [phone.desk.student] } });
+  expect(await phone.attend(code, 'Student 1')).toMatchObject({ ok: true });
   await phone.until(() => phone.desk.absent === undefined, 'the admission');
-  expect(phone.desk).toMatchObject({ name: expect.stringContaining('Student 1'), provisional: true });
+  expect(phone.desk).toMatchObject({ student: 's1', name: 'Student 1' });
+  expect(phone.desk).not.toHaveProperty('lockedOut');
 });
 
 test('removing an absent student deletes their name', async () => {

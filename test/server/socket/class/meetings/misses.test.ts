@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { openSimulatedClass } from '../../../../../tools/bench/support/simulated-class.ts';
 import { cellOf } from '#shared/class/marks/gradebook.ts';
+import { PIN } from '../../../../support/by-name.ts';
 
 const VOTE = { kind: 'vote', question: { text: 'Which?', options: ['This', 'That'], answer: 0 } };
 const GUIDED = { kind: 'play', lesson: null };
@@ -98,7 +99,7 @@ test('a latecomer is marked only for their time in class, and not for a night th
   const { code } = await live.view();
   await live.next(10);
   for (const name of ['a', 'b']) {
-    await live.ask('attend', { code, name, token: name.repeat(32) });
+    await live.ask('attend', { code, name, token: name.repeat(32), newPin: PIN });
     await live.pass(25);
   }
   await live.next();

@@ -1,7 +1,9 @@
 /** Who sits where in the rooms of a class, and what they see there. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { newToken } from '#server/system/random-ids.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
+import { PIN } from '../../../../support/by-name.ts';
 import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../../../support/live-server.ts';
 
@@ -148,16 +150,20 @@ test('the red army’s player sees messengers but not their letters, and can cap
   expect(officer?.log.some(({ type }) => type === 'captured')).toBe(false);
 });
 
-test('a strict roster has one student for each line, accents or not, and gives no id away', async () => {
+test('a strict roster has one student for each line, whether it is typed with accents, without, or as its id', async () => {
   await instructor.request('roster', {
     students: [{ name: 'José Late', id: '00127', email: null, username: null }],
     only: true,
   });
   const attend = (name: string) => new LiveStudent(server.origin, name).attend(code, name);
   expect(await attend('Jose Late')).toMatchObject({ ok: true });
-  expect(await attend('00127')).toMatchObject({ code: 'not-on-roster' });
-  expect(await attend('Jóse Late')).toMatchObject({ provisional: true });
+  for (const name of ['00127', 'Jóse Late']) {
+    const request = { code, name, token: newToken(), newPin: PIN };
+    expect(await instructor.request('attend', request)).toMatchObject({ code: 'enter-pin', params: { name } });
+    expect(await attend(name)).toMatchObject({ ok: true });
+  }
   await instructor.until(() => instructor.desk.students[0]?.listed === true, 'a student of the roster');
+  expect(instructor.desk.students).toMatchObject([{ name: 'Jose Late' }]);
   await instructor.request('nameStudent', { student: 's1', name: null });
   await instructor.until(() => instructor.desk.roster.length === 0, 'that the line goes with the name');
 });

@@ -311,6 +311,7 @@ test('looking up the class’s code lists the homework that is open, without say
   expect(await look()).toEqual({
     code: term.code,
     locked: false,
+    joining: 'anybody',
     homework: [
       { assignment: 1, title: 'A', until: null, task },
       { assignment: 2, title: 'For Ann', until: null, task },

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { hashToken, newToken } from '#server/system/random-ids.ts';
 import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { PIN } from '../../../../support/by-name.ts';
 import { QUICK } from '../../../../support/live-class.ts';
 import { teamClass } from '../../../../support/team-class.ts';
 import { requestSchemas } from '#shared/wire/schemas.ts';
@@ -27,15 +28,11 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       claim: { code, token: newToken(), name: 'Eve', again: false },
       openClass: { token: newToken() },
       attend: { code, token: newToken(), name: '' },
-      signIn: { code, link: newToken() },
-      offerPin: { code, token: newToken() },
-      pinStatus: { code, token: newToken(), pin: '00000000' },
-      pair: { code, token: newToken(), pin: '00000000' },
-      namesake: { code, token: newToken() },
+      signIn: { code, token: newToken(), by: { kind: 'link', secret: newToken() } },
+      setPin: { code, token: newToken(), pin: PIN },
       dropName: { code, token: newToken() },
       beginSignIn: { to: 'http://127.0.0.1/' },
       finishSignIn: { flow: 'forged', response: '' },
-      accountLink: { code, proof: 'forged' },
       accountClasses: { proof: 'forged' },
       beginLaunch: { issuer: 'forged', loginHint: '1' },
       finishLaunch: { flow: newToken(), state: '', idToken: 'forged' },
@@ -44,9 +41,9 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       recover: { code, token: newToken(), passphrase: 'a wrong guess' },
       revokeToken: stranger,
       assignment: { code, assignment: 1 },
-      attempt: { code, token: newToken(), assignment: 9, name: 'Eve', role: 'red' },
-      attemptEvidence: { code, token: newToken() },
-      beginWorksheet: { code, token: newToken(), assignment: 9, name: 'Eve' },
+      attempt: { code, token: newToken(), assignment: 9, role: 'red' },
+      attemptEvidence: { code, token: newToken(), room },
+      beginWorksheet: { code, token: newToken(), assignment: 9 },
       worksheet: { code, token: newToken(), assignment: 1 },
     },
     class: {
@@ -92,14 +89,17 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       previewGrades: { again: false },
       sendGrades: { again: false, seen: '' },
       sentGrades: {},
+      unclear: {},
+      'unclear merge-all': { records: ['r1', 'r2'] },
+      'unclear keep-all-apart': { records: ['r1', 'r2'] },
     },
     mark: {
       'uploads add': { title: 'Lab', marks: [{ record, mark: 50 }] },
       'uploads update': { column: 'upload_1', marks: [{ record, mark: 60 }] },
-      'records approve': { who: student },
       'records settle': { record, column, seen: [student], counts: student },
-      'records move-work': { record, who: `s${n + 8}`, to: record },
-      'records discard-work': { record, who: `s${n + 8}` },
+      mergeTries: { from: record, into: record },
+      'unclear merge': { from: record, into: record },
+      'unclear keep-apart': { record },
       'records excuse': { record, meeting: 1, activity: 'ticket', on: true },
       'records adjust': { record, columns: [column], adjustment: { understanding: 70 } },
       'records edit': { record, cells: [{ column, seen: {}, changes: { excused: true } }] },
@@ -161,7 +161,7 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       'teach release-keys': { meeting: 1 },
       'teach grade-by': { mark: 'participation' },
       'teach count-column': { column, on },
-      'teach require-links': { on },
+      'teach set-joining': { joining: 'roster' },
       'teach assign': { lesson: crossingLesson.id, own: false, title: null, until: null },
       'teach set-assignment': { assignment: 1, open: false, until: null },
       'teach move-assignment': { assignment: 1, meeting: 1 },
@@ -186,7 +186,6 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       'records restart': { record, assignment: 1 },
       'records merge': { from: record, into: record },
       'records unmerge': { record },
-      'records split': { who: student },
       'records keep': { record },
       'records restored': { record },
       'records replace-link': { record },
@@ -198,6 +197,7 @@ function requests({ code = '', room = '', session = '', n = 1 }) {
       'course connect': { proof: 'forged' },
       'course approve': { person, as: 'marker' },
       'course decline': { person },
+      'course set-address': { address: 'https://lms.example.edu/' },
       'course disconnect': {},
       'team invite': { token: newToken(), name: 'Eve', role: 'co-instructor', sections: null },
       'team change': { colleague: 't1', name: 'Eve', role: 'co-instructor', sections: null },
@@ -220,7 +220,7 @@ function send(sender, label, fields) {
 test('the cases cover every request, and every command of the teaching team', () => {
   const schemas = requestSchemas(PROTOCOLS);
   const labels = Object.values(requests({})).flatMap((group) => Object.keys(group));
-  const commands = ['teach', 'records', 'uploads', 'team', 'waitingAccounts', 'course'].flatMap((name) => {
+  const commands = ['teach', 'records', 'unclear', 'uploads', 'team', 'waitingAccounts', 'course'].flatMap((name) => {
     const { command } = schemas[name].entries;
     const types = (command.getter?.() ?? command.wrapped ?? command).options.flatMap(
       ({ entries: { type } }) => type.options ?? type.literal,
@@ -259,7 +259,7 @@ test.each([
     const scene = await teamClass();
     const { term, room, session } = scene;
     const { code } = term;
-    await term.homework(1, { name: ['Ada', 'Zebulon'][n - 1], returning: true }, [true]);
+    await term.homework(1, { name: ['Ada', 'Zebulon'][n - 1] }, [true]);
     const sender = await (role ? scene.invite('Tam', role, sections) : scene.connect(token(scene)));
     if (next) await scene.team({ ...next, colleague: 't1' });
 

@@ -253,8 +253,8 @@ test('a student who asks to come in again with the same token is the same studen
   expect(await one.attend(code, 'Ann', token)).toMatchObject({ ok: true });
   expect(await again.attend(code, 'Ann', token)).toMatchObject({ ok: true });
   expect(again.desk.student).toBe(one.desk.student);
-  const other = await new LiveStudent(server.origin, 'other').attend(code, 'ａｎｎ');
-  expect(other).toMatchObject({ provisional: true });
+  const other = await again.request('attend', { code, name: 'ａｎｎ', token: newToken() });
+  expect(other).toMatchObject({ code: 'enter-pin' });
 });
 
 test('only the dashboard sees which rule a student is stuck on', async () => {

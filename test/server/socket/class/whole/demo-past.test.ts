@@ -10,6 +10,7 @@ import { InProcessServer } from '../../../../../tools/bench/support/in-process-s
 import { SimulatedDashboard } from '../../../../../tools/bench/support/simulated-dashboard.ts';
 import { packPast } from '../../../../../tools/demo/pack-past.ts';
 import { playPast } from '../../../../../tools/demo/play-past.ts';
+import { PIN } from '../../../../support/by-name.ts';
 import { mortalStore } from '../../../../support/mortal-store.ts';
 
 const NOW = Date.UTC(2027, 2, 15, 9, 20);
@@ -126,7 +127,7 @@ test('the students of the past come back as themselves, and a visitor can join b
     ['Ms Wu', newToken()],
   ]) {
     const phone = server.connect();
-    await phone.ask('attend', { code, name, token });
+    await phone.ask('attend', { code, name, token, newPin: PIN });
     await phone.ask('enterClass', { code, token });
   }
   await server.settle();
@@ -165,7 +166,7 @@ test('nothing that one visitor changes or deletes shows in another’s demonstra
   expect(await pastOn(await visit(server))).toEqual(before);
 });
 
-test('a visitor who looks at everything stores under 10 kB, and that is deleted after a day without the past', async () => {
+test('a visitor who looks at everything stores under 12 kB, and that is deleted after a day without the past', async () => {
   const server = serverWith();
   const desk = await visit(server);
   await pastOn(desk);
@@ -176,7 +177,7 @@ test('a visitor who looks at everything stores under 10 kB, and that is deleted 
     ...(await store.names(stream(code))),
   ]);
   expect(await store.idleSince(Infinity)).toEqual([classStream(code)]);
-  expect(JSON.stringify([await store.read(classStream(code)), await Promise.all(names)]).length).toBeLessThan(10_000);
+  expect(JSON.stringify([await store.read(classStream(code)), await Promise.all(names)]).length).toBeLessThan(12_000);
 
   server.clock.advance(DAY_MS + 1000);
   await server.host.deleteOld();

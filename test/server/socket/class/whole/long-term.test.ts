@@ -65,7 +65,7 @@ async function past(instructor: LiveInstructor): Promise<readonly object[]> {
     await instructor.request('marks', { scope: { assignment: 4 } }),
     await instructor.request('evidence', { scope: { meeting: 2 }, who: 's3' }),
     await instructor.request('evidence', { scope: { assignment: 1 }, who: 'p3' }),
-    await instructor.request('attemptEvidence', { code, token: tokenOf('4p2-1') }),
+    await instructor.request('attemptEvidence', { code, token: tokenOf('4p2-1'), room: '4p2-1' }),
     await instructor.request('worksheet', { code, assignment: 2, token: tokenOf('p1 2'), command: { type: 'pose' } }),
   ];
   expect(answers.filter(({ ok }) => !ok)).toEqual([]);

@@ -11,6 +11,7 @@ import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { SimulatedStudent, type StudentSocket } from '#shared/simulation/student.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { LastViews, type PatchFrame } from '#shared/wire/view-patches.ts';
+import { PIN } from '../../../../support/by-name.ts';
 import { PAXOS_QUESTIONS } from '../../../../support/class-state.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
 
@@ -123,7 +124,7 @@ test('offline students add nothing to a dashboard patch, and the passing of time
   for (let i = 0; i < 20; i += 1) {
     const line = server.connect();
     const token = newToken();
-    await line.ask('attend', { code, name: `Student ${i}`, token });
+    await line.ask('attend', { code, name: `Student ${i}`, token, newPin: PIN });
     await line.ask('enterClass', { code, token });
     await pass(330);
     lines.push(line);

@@ -52,12 +52,12 @@ class Model {
   readonly actions = {
     ticket: async (student: Student) => {
       const { term } = this;
-      student.token ??= await this.#join(student);
+      if (!(await this.#isSignedIn(student))) student.token = await this.#join(student);
       accepted(await term.phone.request('enterClass', { code: term.code, token: student.token, sitIn: true }));
       const who = (await term.enter(student.token)).student;
       this.#claim(who, student);
       await term.ticket(student.token, this.#answers(5));
-      // A second device continues the ticket that the first began.
+      // A merged student continues the ticket that counts.
       const row = (await term.book()).rows.find(({ aliases }) => aliases.some((alias) => alias.who === who));
       for (const alias of row.aliases)
         await this.#note(`meeting_${this.meeting}`, { meeting: this.meeting }, alias.who);
@@ -67,9 +67,7 @@ class Model {
       const assignment = this.dice.pick([1, this.homework]);
       const results = async () => accepted(await term.instructor.request('results', { assignment })).worksheets ?? [];
       const before = await results();
-      const said = await this.#introduction(student);
-      if (said.as !== undefined) await this.#signIn(student, said.as);
-      await term.homework(assignment, said.identifier ? { ...said, returning: true } : said, this.#answers(3));
+      await term.homework(assignment, { as: await this.#join(student) }, this.#answers(3));
       for (const sheet of await results()) {
         if (before.some(({ person, done }) => person === sheet.person && done === sheet.done)) continue;
         this.#claim(sheet.person, student);
@@ -80,11 +78,11 @@ class Model {
       student.token = null;
     },
     leave: async (student: Student) => {
-      if (student.token !== null) await this.term.study(student.token, { type: 'leave' });
+      if (await this.#isSignedIn(student)) await this.term.study(student.token, { type: 'leave' });
       student.token = null;
     },
     rename: async (student: Student) => {
-      if (student.token === null) return;
+      if (!(await this.#isSignedIn(student))) return;
       const who = (await this.term.enter(student.token)).student;
       accepted(await this.term.instructor.request('nameStudent', { student: who, name: this.#nickname() }));
     },
@@ -92,7 +90,7 @@ class Model {
       const rows = await this.#rowsOf(student);
       // A record that has left the roster keeps the student's id, so the instructor merges into that one.
       const [into, from] = rows.toSorted((a, b) => Number(/^r\d/.test(b.record)) - Number(/^r\d/.test(a.record)));
-      if (from && into) await this.term.records({ type: 'merge', from: from.record, into: into.record });
+      if (from && into) await this.#merge(from.record, into.record);
     },
     wrongMerge: async () => {
       const { term } = this;
@@ -100,7 +98,9 @@ class Model {
       const others = before.rows.filter(({ key }) => key === undefined);
       if (others.length === 0) return;
       const from = this.dice.pick(others).record;
-      await term.records({ type: 'merge', from, into: this.dice.pick(before.rows).record });
+      const { record: into } = this.dice.pick(before.rows);
+      if (into === from) return;
+      await this.#merge(from, into);
       if (this.dice.pick([true, false, false])) await term.restart();
       await term.records({ type: 'unmerge', record: from });
       expect(await term.book()).toEqual(before);
@@ -193,14 +193,15 @@ class Model {
       expect(codes.filter(Boolean)).toEqual(isTheirs ? conflict : ['other-section']);
       this.holders.set(record, student);
     },
-    wrongSplit: async (student: Student) => {
+    /** They say at their first verification that their work isn't theirs, and the instructor merges it back. */
+    wrongDisowning: async (student: Student) => {
       const [row] = await this.#rowsOf(student);
       if (!row?.aliases.length) return;
-      const { who } = this.dice.pick(row.aliases);
-      const records = await this.term.records({ type: 'split', who });
-      const from = records.find(({ aliases }) => aliases.some((alias) => alias.who === who)).record;
-      await this.term.records({ type: 'merge', from, into: row.record });
-      student.token = null;
+      await this.#claimBrowser(await this.term.signIn(row.record, false), student);
+      const { record } = (await this.term.records()).find(({ aliases }) =>
+        aliases.some(({ who }) => who === row.aliases[0].who),
+      );
+      if (record !== row.record) await this.#merge(record, row.record);
     },
     delete: async (student: Student) => {
       for (const { record } of await this.#rowsOf(student)) await this.term.records({ type: 'delete', record });
@@ -304,35 +305,47 @@ class Model {
     return `Nick ${String.fromCodePoint(0x4e00 + (this.nicknames += 1))}`;
   }
 
-  /** Students use their real name only where it identifies them: a name that two share needs both on the roster. */
-  async #introduction(student: Student): Promise<Said> {
+  /** Students use their real name only where it identifies them: a name that two share needs both on the roster. Null: by link. */
+  async #introduction(student: Student): Promise<Said | null> {
     const rows = await this.#rowsOf(student);
     const listed = (await this.term.desk()).roster.map(({ id }) => id);
     const place = this.students.indexOf(student);
     const isClear = place > 3 || [place, place ^ 1].every((i) => listed.includes(`70${i}`));
-    return this.dice.pick<Said>([
+    return this.dice.pick<Said | null>([
       { name: this.#nickname() },
       ...(isClear ? [{ name: student.name, identifier: student.id }] : []),
       ...(listed.includes(student.id) ? [{ name: student.id }] : []),
-      ...(rows[0] ? [{ as: await this.term.linkOf(rows[0].record) }] : []),
+      ...(rows[0] ? [null] : []),
     ]);
   }
 
+  /** Signs a new browser in. A verified student has no PIN, and so needs their link. */
   async #join(student: Student): Promise<string> {
-    const { code, phone } = this.term;
-    const { as: link, name = '', ...said } = await this.#introduction(student);
-    if (link !== undefined) return this.#signIn(student, link);
-    const request = { code, name, token: newToken(), ...said };
-    const reply = await phone.request('attend', request);
-    if (reply.code === 'name-taken') accepted(await phone.request('claim', { ...request, again: false }));
-    return (reply.code === 'name-taken' ? request : accepted(reply)).token;
+    const { term } = this;
+    const said = await this.#introduction(student);
+    term.reconnectPhone();
+    const reply = said && (await term.browserOf(said));
+    if (reply !== null && reply.code !== 'no-pin') return this.#claimBrowser(accepted(reply).token, student);
+    const [{ record }] = await this.#rowsOf(student);
+    return this.#claimBrowser(await term.signIn(record), student);
   }
 
-  async #signIn(student: Student, link: string): Promise<string> {
+  async #claimBrowser(token: string, student: Student): Promise<string> {
     const { code, phone } = this.term;
-    const { token } = accepted(await phone.request('signIn', { code, link, mine: true }));
-    this.#claim((await this.term.enter(token)).student, student);
+    this.#claim(accepted(await phone.request('enterClass', { code, token, attended: 0 })).class.student, student);
     return token;
+  }
+
+  /** Merges and verifications sign browsers out. */
+  async #isSignedIn({ token }: Student): Promise<boolean> {
+    const { code, phone } = this.term;
+    return token !== null && (await phone.request('enterClass', { code, token, attended: 0 })).ok;
+  }
+
+  async #merge(from: string, into: string): Promise<void> {
+    const { tries } = accepted(await this.term.instructor.request('mergeTries', { from, into }));
+    const counts = Object.entries(tries).map(([column, { entries }]) => ({ column, who: this.dice.pick(entries).who }));
+    await this.term.records({ type: 'merge', from, into, counts });
   }
 }
 
@@ -403,6 +416,7 @@ test.each(SEEDS)('a random term keeps every mark with its student: seed %i', asy
       const student = dice.pick(model.students);
       story.push(`${kind} ${student.id}`);
       await model.actions[kind](student);
+      term.reconnectPhone();
       expectExportsToAgree(await model.check());
     }
     expect(model.earned.size).toBeGreaterThan(1);

@@ -28,7 +28,7 @@ test('a rehearsal is labelled as one for everybody, and its code stops working w
   const token = newToken();
   const answers = [
     await late.attend(code, 'Late'),
-    await late.request('claim', { code, name: 'Student 1', token, again: false }),
+    await late.request('signIn', { code, token, by: { kind: 'link', secret: newToken() } }),
     await late.request('assignment', { code, assignment: 1 }),
   ];
   for (const answer of answers) expect(answer).toMatchObject({ ok: false, code: 'rehearsal-ended' });
