@@ -290,7 +290,7 @@ export interface DashboardView {
   readonly settings: ClassSettings;
   /** The rooms are on the march, which limits the armies and has no seat for the red army. */
   readonly marching?: true;
-  /** Those who have come to the current meeting. A student on two unpaired devices has two items with one `record`. */
+  /** Those who have come to the current meeting. */
   readonly students: readonly StudentOfClass[];
   /** How many entries the viewer's list of students who may be somebody else has. The `unclear` request returns them. */
   readonly unclear?: number | undefined;
