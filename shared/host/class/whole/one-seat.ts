@@ -12,7 +12,7 @@ import type { ClassPresence } from '../base/presence.ts';
 import type { ClassDeps } from '../base/deps.ts';
 import type { PersonalData } from '../people/personal-data.ts';
 import type { WholeLog } from './log.ts';
-import { reopenRooms } from './room-access.ts';
+import { dismissFromRooms } from './room-access.ts';
 
 export interface SeatParts {
   readonly log: WholeLog;
@@ -37,7 +37,12 @@ export function followLeavers({ log, personalData, presence, rooms }: SeatParts,
   const leavers = [...state.left.keys()].filter((who) => !before.left.has(who));
   if (leavers.length === 0) return;
   personalData.signOutLeavers(leavers);
-  reopenRooms(rooms, state, new Set(leavers.flatMap((who) => personalData.recordOf(who)?.pseudonyms ?? [])));
+  dismissFromRooms(
+    rooms,
+    state,
+    new Set(leavers.flatMap((who) => personalData.recordOf(who)?.pseudonyms ?? [])),
+    'removed',
+  );
 }
 
 export async function followSignIns(parts: SeatParts, before: Register, after: Register): Promise<void> {
@@ -53,7 +58,7 @@ export async function followSignIns(parts: SeatParts, before: Register, after: R
     'moved',
     ({ who, token }) => pseudonyms.has(who) && personalData.signedInWith(token)?.student !== who,
   );
-  reopenRooms(rooms, log.decided, pseudonyms);
+  dismissFromRooms(rooms, log.decided, pseudonyms, 'moved');
   for (const record of new Set([...pseudonyms].flatMap((who) => personalData.recordOf(who) ?? [])))
     await keepOneSeat(log, record);
 }

@@ -37,12 +37,13 @@ export function roomKeysOf({ state, personalData }: AccessedClass, tokenHash: st
   ];
 }
 
-/** A room doesn't know which browser a connection is. So all of these students' enter again, which one that is signed out can't. */
-export function reopenRooms(
+/** A room doesn't know which browser a connection is, so all of these students' go. After `moved`, those that are signed in come back. */
+export function dismissFromRooms(
   rooms: ClassDeps['rooms'],
   { code, members }: ClassState,
   pseudonyms: ReadonlySet<string>,
+  reason: 'moved' | 'removed',
 ): void {
   for (const room of rooms.ofClass(code))
-    room.presence.dismiss('moved', ({ member }) => pseudonyms.has(members.get(room.code)?.get(member) ?? ''));
+    room.presence.dismiss(reason, ({ member }) => pseudonyms.has(members.get(room.code)?.get(member) ?? ''));
 }

@@ -118,6 +118,5 @@ async function accountOf(
   if ('ok' in launch) return launch;
   if (course.current?.key !== launch.course.key) return refused('no-course');
   if (launch.role !== 'student') return refused('not-student');
-  const { lms, address } = launch.course;
-  return (await course.setEntrance({ ...(lms && { lms }), ...(address && { address }) })) ?? launch.account;
+  return (await course.noteLaunch(launch.course)) ?? launch.account;
 }

@@ -6,6 +6,7 @@ import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { rosterStream } from '#shared/host/base/stream-names.ts';
 import { PIN } from '../../../../support/by-name.ts';
 import { deviceClass, RIGHT } from '../../../../support/device-class.ts';
+import { moodyStore } from '../../../../support/moody-store.ts';
 import { recordWrites } from '../../../../support/store-writes.ts';
 import { accepted, TermClass } from '../../../../support/term-class.ts';
 
@@ -35,10 +36,17 @@ describe('wrong PINs', () => {
   async function guessedAt() {
     const scene = await deviceClass();
     const phone = await scene.term.attend(ANA);
-    /** Sends forty wrong PINs and then the right one, all at once. */
+    const store = moodyStore(scene.term.store);
+    await scene.term.restart(async () => store);
+    /** Sends forty wrong PINs and then the right one, all before the store has written anything. */
     async function guess() {
       const pins = [...Array.from({ length: 40 }, (_, i) => String(700_000 + i)), PIN];
-      const answers = await Promise.all(pins.map((pin) => scene.join(ANA, { pin })));
+      store.slowCommits = true;
+      const sent = pins.map((pin) => scene.join(ANA, { pin }));
+      await scene.join(ANA, { pin: PIN, namesake: true });
+      store.slowCommits = false;
+      store.letGo();
+      const answers = await Promise.all(sent);
       return Object.entries(Object.groupBy(answers, outcomeOf)).map(([outcome, { length }]) => `${length} ${outcome}`);
     }
     return { ...scene, phone, guess };

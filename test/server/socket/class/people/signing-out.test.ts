@@ -50,7 +50,7 @@ test.each([
   const { term, phone, lesson, token, enter } = scene;
   await act(scene);
   await phone.until(() => told(phone, 'outOfClass') && told(phone, 'out'), 'the class and the room to close');
-  await lesson.until(() => lesson.socket.disconnected, 'the lesson to close');
+  await lesson.until(() => told(lesson, 'out'), 'the lesson to close');
   expect(told(phone, 'outOfClass')).toBe(reason);
   for (const server of ['running', 'restarted']) {
     for (const answer of [await enter(phone), await enter(lesson), await term.phone.enterClass(term.code, token)])
