@@ -39,14 +39,20 @@ async function classAt(page: Page) {
     for (let i = 0; i < answers; i += 1) {
       const { worksheet } = await line.request('worksheet', { ...sheet, command: { type: 'pose' } });
       const { id, question } = worksheet.quiz.current;
-      await line.request('worksheet', { ...sheet, command: { type: 'pick', question: id, option: question.options[0].id } });
+      await line.request('worksheet', {
+        ...sheet,
+        command: { type: 'pick', question: id, option: question.options[0].id },
+      });
     }
     return token;
   }
   return { instructor, code, line, work };
 }
 
-test('a student whose name was taken scans her link, and the impostor’s work goes on the list @ci', async ({ page, browser }) => {
+test('a student whose name was taken scans her link, and the impostor’s work goes on the list @ci', async ({
+  page,
+  browser,
+}) => {
   const { instructor, line, work } = await classAt(page);
   await work('Ana Garcia', 3);
   await instructor.seating.click();
@@ -65,11 +71,11 @@ test('a student whose name was taken scans her link, and the impostor’s work g
   await expect(page.getByText('Ana Garcia has signed in.')).toBeVisible();
   await expect(page.getByRole('img', { name: /^QR code that signs in/ })).toBeHidden();
   await look(page, 'personal-link-used');
-  for (const _ of ['link', 'seat']) await press(page, 'Close');
+  await press(page, 'Done');
 
   await press(page, 'Review');
   const entry = page.getByRole('region', { name: 'Ana Garcia (2)' });
-  await expect(entry).toContainText('this work isn’t theirs');
+  await expect(entry).toContainText('Ana Garcia says that this work isn’t theirs');
   await look(page, 'list-disowned');
   await entry.getByRole('button', { name: 'Keep apart' }).click();
   await press(page, 'Done');
@@ -91,7 +97,10 @@ test('an export stops at the list, and goes on once the students are merged or k
   await expect(list.getByRole('heading', { level: 3 })).toHaveText(['A Guest', 'Xiaoming Wang', 'Bob L']);
 
   await test.step('the keyboard finds a student under another name', async () => {
-    await list.getByRole('region', { name: 'Xiaoming Wang' }).getByRole('button', { name: 'Merge with…' }).press('Enter');
+    await list
+      .getByRole('region', { name: 'Xiaoming Wang' })
+      .getByRole('button', { name: 'Merge with…' })
+      .press('Enter');
     await expect(page.getByRole('searchbox', { name: 'Who is the same student?' })).toBeFocused();
     await look(page, 'merge-search');
     await page.keyboard.type('704');
@@ -117,7 +126,11 @@ test('an export stops at the list, and goes on once the students are merged or k
   await page.keyboard.press('Escape');
 
   await test.step('the chosen try is changed in its cell', async () => {
-    await page.getByRole('row', { name: /Bob Lee/ }).getByRole('button').last().click();
+    await page
+      .getByRole('row', { name: /Bob Lee/ })
+      .getByRole('button')
+      .last()
+      .click();
     const tries = page.getByRole('region', { name: 'Which work counts' }).getByRole('listitem');
     await expect(tries).toHaveText([/2 of 3 done(?!.*Counts)/s, /3 of 3 done.*Counts/s]);
     await look(page, 'cell-tries');

@@ -13,6 +13,7 @@
   import { FILE_TYPES, saveFile, datedName } from '#client/platform/browser/save-file.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
+  import StepsAside from '../../base/parts/StepsAside.svelte';
   import { m } from '#messages';
   import Choice from '#client/ui/parts/Choice.svelte';
   import Dialog from '#client/ui/parts/Dialog.svelte';
@@ -169,125 +170,127 @@
   }
 </script>
 
-<Dialog title={m.grades_save()} {onclose}>
-  {#if isMeetingRunning(view)}<RunningNotice {model} {view} onended={() => void showEnded()} />{/if}
-  <p class="no-gap bold" role="status">{hasEnded ? m.book_ended() : ''}</p>
-  <Choice
-    legend={m.book_format()}
-    options={FORMATS.map(([one, label]) => [one, label()])}
-    value={format}
-    onchange={(one: GradeFileOptions['format']) => {
-      format = one;
-      isSaved = false;
-    }}
-  />
-  {#if !isSheet && !hasRoster}
-    <p role="alert">{m.book_needs_roster()}</p>
-  {:else if preview.students === 0 && preview.omissions.every(({ why }) => why === 'missing' || why === 'unlisted')}
-    <p role="alert">{m.grades_moodle_needs()}</p>
-  {:else}
+<StepsAside when={stop !== null}>
+  <Dialog title={m.grades_save()} {onclose}>
+    {#if isMeetingRunning(view)}<RunningNotice {model} {view} onended={() => void showEnded()} />{/if}
+    <p class="no-gap bold" role="status">{hasEnded ? m.book_ended() : ''}</p>
     <Choice
-      legend={m.book_export_mark()}
-      options={MARK_KINDS.map((mark) => [mark, markKindWords(mark)])}
-      value={gradeBy}
-      onchange={(mark: MarkKind) => {
-        gradeBy = mark;
+      legend={m.book_format()}
+      options={FORMATS.map(([one, label]) => [one, label()])}
+      value={format}
+      onchange={(one: GradeFileOptions['format']) => {
+        format = one;
         isSaved = false;
       }}
     />
-    <SectionFilter {view} bind:section />
-    {#if !isSheet}
+    {#if !isSheet && !hasRoster}
+      <p role="alert">{m.book_needs_roster()}</p>
+    {:else if preview.students === 0 && preview.omissions.every(({ why }) => why === 'missing' || why === 'unlisted')}
+      <p role="alert">{m.grades_moodle_needs()}</p>
+    {:else}
       <Choice
-        legend={m.book_export_what()}
-        options={[
-          [false, m.book_each_column()],
-          [true, m.book_only_average(), m.book_only_average_words()],
-        ]}
-        value={wantsAverage}
-        onchange={(on: boolean) => {
-          wantsAverage = on;
+        legend={m.book_export_mark()}
+        options={MARK_KINDS.map((mark) => [mark, markKindWords(mark)])}
+        value={gradeBy}
+        onchange={(mark: MarkKind) => {
+          gradeBy = mark;
           isSaved = false;
         }}
       />
-    {/if}
-    {#if !isAverage}
-      <fieldset>
-        <legend class="legend">{m.book_columns()}</legend>
-        <div class="tick-columns">
-          {#each book.columns as column (column.id)}
-            <TickBox
-              label={columnWords(column)}
-              checked={ids.includes(column.id)}
-              onchange={(on) => (picked = on ? [...ids, column.id] : ids.filter((id) => id !== column.id))}
-            />
-          {/each}
-        </div>
-        {#if book.columns.length > 2}
-          <button class="button" onclick={() => (picked = ids.length > 0 ? [] : book.columns.map(({ id }) => id))}>
-            {ids.length > 0 ? m.book_select_none() : m.book_select_all()}
-          </button>
-        {/if}
-      </fieldset>
-    {/if}
-    {#if format === 'moodle' && hasBonus}
-      <div>
-        <TickBox label={m.book_keep_bonus()} bind:checked={keepsBonus} />
-        <p class="small muted">{keepsBonus ? m.book_moodle_bonus() : m.book_moodle_capped()}</p>
-      </div>
-    {/if}
-    {#if single && isSheet && single.kind !== 'upload'}
-      <TickBox label={m.book_detailed()} bind:checked={isDetailed} />
-    {/if}
-    <details>
-      <summary class="small">{m.book_naming()}</summary>
-      {#if single && !isSheet && earlierTitle !== undefined}
-        <TickBox
-          class="breaks"
-          label={m.book_earlier_title({ earlier: earlierTitle, title: columnTitle(view.code, single, namedMark) })}
-          bind:checked={hasEarlierTitle}
+      <SectionFilter {view} bind:section />
+      {#if !isSheet}
+        <Choice
+          legend={m.book_export_what()}
+          options={[
+            [false, m.book_each_column()],
+            [true, m.book_only_average(), m.book_only_average_words()],
+          ]}
+          value={wantsAverage}
+          onchange={(on: boolean) => {
+            wantsAverage = on;
+            isSaved = false;
+          }}
         />
       {/if}
-      <TickBox label={m.book_plain_names()} bind:checked={hasPlainNames} />
-    </details>
-    {#if !isSheet && (isAverage || chosen.length > 0) && options.title === undefined}
-      {const title = $derived(
-        chosen[0] ? columnTitle(view.code, chosen[0], namedMark) : gradeItemTitle(view.code, 'average', namedMark),
-      )}
-      <p class="small muted breaks">
-        {format === 'canvas' ? m.book_canvas_names({ title: canvasTitle(title) }) : m.book_column_names({ title })}
-      </p>
-    {/if}
-    {#each format === 'canvas' ? chosen : [] as column (column.id)}
-      {const title = $derived(options.title ?? columnTitle(view.code, column, namedMark))}
-      {#if canvasTitle(title) !== title}
-        <p class="small breaks">{m.book_canvas_renamed({ name: columnWords(column), title: canvasTitle(title) })}</p>
+      {#if !isAverage}
+        <fieldset>
+          <legend class="legend">{m.book_columns()}</legend>
+          <div class="tick-columns">
+            {#each book.columns as column (column.id)}
+              <TickBox
+                label={columnWords(column)}
+                checked={ids.includes(column.id)}
+                onchange={(on) => (picked = on ? [...ids, column.id] : ids.filter((id) => id !== column.id))}
+              />
+            {/each}
+          </div>
+          {#if book.columns.length > 2}
+            <button class="button" onclick={() => (picked = ids.length > 0 ? [] : book.columns.map(({ id }) => id))}>
+              {ids.length > 0 ? m.book_select_none() : m.book_select_all()}
+            </button>
+          {/if}
+        </fieldset>
       {/if}
-    {/each}
-    {#each Object.entries(OMISSIONS) as [why, words] (why)}
-      {const names = $derived(
-        preview.omissions.flatMap(({ row, why: its }) =>
-          its === why ? [withIdentifier(row.name ?? m.room_nameless(), row)] : [],
-        ),
-      )}
-      {const who = $derived(hidden.names ? m.lms_students({ count: names.length }) : names.join(m.list_comma()))}
-      {#if names.length > 0}<p class="small fault-text breaks">{words({ names: who })}</p>{/if}
-    {/each}
-    {#if !isSheet}<p class="small">{format === 'moodle' ? m.book_moodle_blanks() : m.book_canvas_blanks()}</p>{/if}
-    <Fault of={error} />
-    <p class="line-2">
-      <button class="button primary" aria-disabled={!canSave} onclick={() => void download()}>
-        <Icon name="save" />{m.book_download()}
-      </button>
-      <span class="small" role="status">
-        {isBusy ? m.keep_coming() : isSaved ? m.book_saved({ count: preview.students }) : ''}
-      </span>
-    </p>
-    {#if preview.mapBy !== undefined}
-      <p class="small muted">{m.grades_moodle_how({ column: preview.mapBy })}</p>
-      <p class="small bold">{m.grades_moodle_mapping()}</p>
-    {:else if format === 'canvas' && book.rows.every(({ canvasId }) => canvasId === undefined)}
-      <p class="small muted">{m.grades_canvas_how()}</p>
+      {#if format === 'moodle' && hasBonus}
+        <div>
+          <TickBox label={m.book_keep_bonus()} bind:checked={keepsBonus} />
+          <p class="small muted">{keepsBonus ? m.book_moodle_bonus() : m.book_moodle_capped()}</p>
+        </div>
+      {/if}
+      {#if single && isSheet && single.kind !== 'upload'}
+        <TickBox label={m.book_detailed()} bind:checked={isDetailed} />
+      {/if}
+      <details>
+        <summary class="small">{m.book_naming()}</summary>
+        {#if single && !isSheet && earlierTitle !== undefined}
+          <TickBox
+            class="breaks"
+            label={m.book_earlier_title({ earlier: earlierTitle, title: columnTitle(view.code, single, namedMark) })}
+            bind:checked={hasEarlierTitle}
+          />
+        {/if}
+        <TickBox label={m.book_plain_names()} bind:checked={hasPlainNames} />
+      </details>
+      {#if !isSheet && (isAverage || chosen.length > 0) && options.title === undefined}
+        {const title = $derived(
+          chosen[0] ? columnTitle(view.code, chosen[0], namedMark) : gradeItemTitle(view.code, 'average', namedMark),
+        )}
+        <p class="small muted breaks">
+          {format === 'canvas' ? m.book_canvas_names({ title: canvasTitle(title) }) : m.book_column_names({ title })}
+        </p>
+      {/if}
+      {#each format === 'canvas' ? chosen : [] as column (column.id)}
+        {const title = $derived(options.title ?? columnTitle(view.code, column, namedMark))}
+        {#if canvasTitle(title) !== title}
+          <p class="small breaks">{m.book_canvas_renamed({ name: columnWords(column), title: canvasTitle(title) })}</p>
+        {/if}
+      {/each}
+      {#each Object.entries(OMISSIONS) as [why, words] (why)}
+        {const names = $derived(
+          preview.omissions.flatMap(({ row, why: its }) =>
+            its === why ? [withIdentifier(row.name ?? m.room_nameless(), row)] : [],
+          ),
+        )}
+        {const who = $derived(hidden.names ? m.lms_students({ count: names.length }) : names.join(m.list_comma()))}
+        {#if names.length > 0}<p class="small fault-text breaks">{words({ names: who })}</p>{/if}
+      {/each}
+      {#if !isSheet}<p class="small">{format === 'moodle' ? m.book_moodle_blanks() : m.book_canvas_blanks()}</p>{/if}
+      <Fault of={error} />
+      <p class="line-2">
+        <button class="button primary" aria-disabled={!canSave} onclick={() => void download()}>
+          <Icon name="save" />{m.book_download()}
+        </button>
+        <span class="small" role="status">
+          {isBusy ? m.keep_coming() : isSaved ? m.book_saved({ count: preview.students }) : ''}
+        </span>
+      </p>
+      {#if preview.mapBy !== undefined}
+        <p class="small muted">{m.grades_moodle_how({ column: preview.mapBy })}</p>
+        <p class="small bold">{m.grades_moodle_mapping()}</p>
+      {:else if format === 'canvas' && book.rows.every(({ canvasId }) => canvasId === undefined)}
+        <p class="small muted">{m.grades_canvas_how()}</p>
+      {/if}
     {/if}
-  {/if}
-</Dialog>
+  </Dialog>
+</StepsAside>
 {#if stop !== null}<UnclearDialog {model} {view} {stop} onclose={() => (stop = null)} />{/if}

@@ -57,10 +57,10 @@
   <section class="stack-1 one-column" aria-labelledby={uid}>
     <h3 class="heading-3 breaks" id={uid}><bdi>{heading ?? cellName}</bdi></h3>
     {#if flagged}<p class="small muted">{hasChoice ? m.conflict_which() : m.conflict_doubted()}</p>{/if}
-    <ol class="stack-2 one-column">
+    <ol>
       {#each entries as entry (entry.who)}
         {const { who, counts } = $derived(entry)}
-        <li class="line-1-2">
+        <li class="line-1-2 ruled">
           <div class="try breaks" id="{uid}-{who}">
             <p>
               <b>{tryProgress(entry, book.gradeBy)}</b>

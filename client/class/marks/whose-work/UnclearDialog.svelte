@@ -14,6 +14,7 @@
   import { LiveQuery } from '../../base/fetched.svelte.ts';
   import { hidden } from '../../base/hidden.svelte.ts';
   import NamesSwitch from '../../base/parts/NamesSwitch.svelte';
+  import StepsAside from '../../base/parts/StepsAside.svelte';
   import LinkDialog from '../../people/records/LinkDialog.svelte';
   import { nameWords } from '../../people/student-names.ts';
   import OpenCell, { type CellSnapshot } from '../gradebook/OpenCell.svelte';
@@ -137,84 +138,86 @@
   }
 </script>
 
-<Dialog title={m.unclear_title()} {onclose} low>
-  <div class="line-1-2 no-gap no-outline" tabindex="-1" role="status" bind:this={outcome}>
-    {#if done !== null && !hidden.names}
-      {const { words, merged } = $derived(done)}
-      <p class="bold breaks">{words}</p>
-      {#if merged !== undefined && model.may('co-instructor')}
-        <button class="bare-button text-button" onclick={({ detail }) => detail < 2 && void unmerge(merged)}>
-          {m.student_unmerge()}
-        </button>
-      {/if}
-    {/if}
-  </div>
-  <Fault of={failure} />
-  {#if !isLoaded || (isBusy && count === 0)}
-    {#if failure === null}<p class="quiet" role="status">{m.keep_coming()}</p>{/if}
-  {:else if count > 0}
-    <p class="muted">{stop ? STOP_WORDS[stop.kind].why() : m.unclear_words()}</p>
-    {#if hidden.names}
-      <p><NamesSwitch /></p>
-    {:else}
-      {#each GROUPS as { takenBy, heading, all } (takenBy)}
-        {const members = $derived(students.filter(({ entry }) => entry.takenBy === takenBy))}
-        {const flagged = $derived(takenBy === null ? cells : [])}
-        {#if members.length + flagged.length > 0}
-          <div role="group" aria-labelledby="{uid}-{takenBy}">
-            <div class="group spread">
-              <p class="small bold muted" id="{uid}-{takenBy}">{heading()}</p>
-              {#if takenBy !== null && all !== null && members.length > 1}
-                {const ids = $derived(members.map(({ entry }) => entry.record))}
-                <button class="button" onclick={({ detail }) => detail < 2 && void runOnAll(takenBy, ids)}>
-                  {all()}
-                </button>
-              {/if}
-            </div>
-            <ul>
-              {#each members as { entry, student } (entry.record)}
-                {const { record } = $derived(entry)}
-                <li class="ruled">
-                  <UnclearEntry
-                    {model}
-                    {view}
-                    {entry}
-                    {student}
-                    {records}
-                    onmerge={(into: RecordId) => void mergeAtOnce(record, into)}
-                    onchoose={(other?: RecordId) => (merging = { record, other })}
-                    onapart={() => void keepApart(record)}
-                    onlink={(other: RecordId) => (linked = other)}
-                  />
-                </li>
-              {/each}
-              {#each flagged as cell (`${cell.row.record} ${cell.column.id}`)}
-                <li class="ruled">
-                  <ConflictCard {model} {...cell} ondone={(words: string) => void report({ words })}>
-                    <button class="button" aria-haspopup="dialog" onclick={() => (pressed = cell)}>
-                      {m.conflict_override()}
-                    </button>
-                  </ConflictCard>
-                </li>
-              {/each}
-            </ul>
-          </div>
+<StepsAside when={(merging ?? linked ?? pressed) !== null}>
+  <Dialog title={m.unclear_title()} {onclose} low>
+    <div class="line-1-2 no-gap no-outline" tabindex="-1" role="status" bind:this={outcome}>
+      {#if done !== null && !hidden.names}
+        {const { words, merged } = $derived(done)}
+        <p class="bold breaks">{words}</p>
+        {#if merged !== undefined && model.may('co-instructor')}
+          <button class="bare-button text-button" onclick={({ detail }) => detail < 2 && void unmerge(merged)}>
+            {m.student_unmerge()}
+          </button>
         {/if}
-      {/each}
+      {/if}
+    </div>
+    <Fault of={failure} />
+    {#if !isLoaded || (isBusy && count === 0)}
+      {#if failure === null}<p class="quiet" role="status">{m.keep_coming()}</p>{/if}
+    {:else if count > 0}
+      <p class="muted">{stop ? STOP_WORDS[stop.kind].why() : m.unclear_words()}</p>
+      {#if hidden.names}
+        <p><NamesSwitch /></p>
+      {:else}
+        {#each GROUPS as { takenBy, heading, all } (takenBy)}
+          {const members = $derived(students.filter(({ entry }) => entry.takenBy === takenBy))}
+          {const flagged = $derived(takenBy === null ? cells : [])}
+          {#if members.length + flagged.length > 0}
+            <div role="group" aria-labelledby="{uid}-{takenBy}">
+              <div class="group spread">
+                <p class="small bold muted" id="{uid}-{takenBy}">{heading()}</p>
+                {#if takenBy !== null && all !== null && members.length > 1}
+                  {const ids = $derived(members.map(({ entry }) => entry.record))}
+                  <button class="button" onclick={({ detail }) => detail < 2 && void runOnAll(takenBy, ids)}>
+                    {all()}
+                  </button>
+                {/if}
+              </div>
+              <ul>
+                {#each members as { entry, student } (entry.record)}
+                  {const { record } = $derived(entry)}
+                  <li class="ruled">
+                    <UnclearEntry
+                      {model}
+                      {view}
+                      {entry}
+                      {student}
+                      {records}
+                      onmerge={(into: RecordId) => void mergeAtOnce(record, into)}
+                      onchoose={(other?: RecordId) => (merging = { record, other })}
+                      onapart={() => void keepApart(record)}
+                      onlink={(other: RecordId) => (linked = other)}
+                    />
+                  </li>
+                {/each}
+                {#each flagged as cell (`${cell.row.record} ${cell.column.id}`)}
+                  <li class="ruled">
+                    <ConflictCard {model} {...cell} ondone={(words: string) => void report({ words })}>
+                      <button class="button" aria-haspopup="dialog" onclick={() => (pressed = cell)}>
+                        {m.conflict_override()}
+                      </button>
+                    </ConflictCard>
+                  </li>
+                {/each}
+              </ul>
+            </div>
+          {/if}
+        {/each}
+      {/if}
+    {:else if held.length > 0}
+      <!-- An instructor's list has everybody, and so only lags behind the gradebook. -->
+      <p role="status">{model.may('co-instructor') ? m.keep_coming() : m.unclear_colleague()}</p>
+    {:else}
+      <p>{stop ? m.unclear_clear() : m.unclear_empty()}</p>
+      <p>
+        <button class="button primary" onclick={({ detail }) => detail < 2 && (stop?.resume ?? onclose)()}>
+          {stop ? STOP_WORDS[stop.kind].resume() : m.people_finished()}
+        </button>
+      </p>
     {/if}
-  {:else if held.length > 0}
-    <!-- An instructor's list has everybody, and so only lags behind the gradebook. -->
-    <p role="status">{model.may('co-instructor') ? m.keep_coming() : m.unclear_colleague()}</p>
-  {:else}
-    <p>{stop ? m.unclear_clear() : m.unclear_empty()}</p>
-    <p>
-      <button class="button primary" onclick={({ detail }) => detail < 2 && (stop?.resume ?? onclose)()}>
-        {stop ? STOP_WORDS[stop.kind].resume() : m.unclear_done()}
-      </button>
-    </p>
-  {/if}
-</Dialog>
-{#if merging !== null && !hidden.names}
+  </Dialog>
+</StepsAside>
+{#if merging !== null}
   <MergeDialog {model} {view} {...merging} isUnclear {merge} onclose={() => (merging = null)} />
 {/if}
 {#if linked !== null}<LinkDialog {model} {view} record={linked} onclose={() => (linked = null)} />{/if}

@@ -117,7 +117,8 @@
       </SureButton>
     </div>
   {/if}
-  <LinkOffer {model} {view} record={row.record} />
+  <!-- Once the link has been used, this seat may be an impostor's. -->
+  <LinkOffer {model} {view} record={row.record} {onclose} />
   <p>
     <a
       class="muted tap-line"

@@ -96,8 +96,8 @@
           {/if}
         </p>
       {/if}
-      {#if !one.isHere}<LinkOffer {model} {view} record={one.record} />{/if}
       <NextStudents current={one.student} {queue} {cards} {onpick} />
+      <LinkOffer {model} {view} record={one.record} />
     </div>
     {#if hasScreen}
       <div class="screen" role="group" aria-label={m.people_sees({ name })}>

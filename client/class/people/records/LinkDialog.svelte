@@ -2,12 +2,12 @@
   import { untrack } from 'svelte';
   import type { RecordId } from '#shared/class/base/people.ts';
   import { m } from '#messages';
+  import { takeIdleFocus } from '#client/platform/browser/keep-focus.ts';
   import { inviteAddress, isLoopback, personalLink } from '#client/platform/net/invite-address.svelte.ts';
   import type { Failure } from '#client/platform/net/retry-when-busy.ts';
   import AddressChoice from '#client/ui/parts/AddressChoice.svelte';
   import Dialog from '#client/ui/parts/Dialog.svelte';
   import Fault from '#client/ui/parts/Fault.svelte';
-  import Icon from '#client/ui/parts/Icon.svelte';
   import QrCode from '#client/ui/parts/QrCode.svelte';
   import SureButton from '#client/ui/parts/SureButton.svelte';
   import { studentRecordLabel } from '#client/ui/words/identities.ts';
@@ -63,7 +63,7 @@
   <Fault of={failure} />
   <p class="bold breaks no-gap" role="status">
     {#if student !== undefined && hasScanned && !hidden.names}
-      <Icon name="check" /> {m.student_link_used({ name: nameWords(student) })}
+      {m.student_link_used({ name: nameWords(student) })}
     {:else if isReplaced}
       {m.student_link_replaced()}
     {/if}
@@ -73,7 +73,9 @@
     <p><NamesSwitch /></p>
   {:else if student === undefined}
     {#if failure === null}<p class="quiet">{records.all === null ? m.keep_coming() : m.student_gone()}</p>{/if}
-  {:else if !hasScanned}
+  {:else if hasScanned}
+    <p><button class="button primary" onclick={onclose} {@attach takeIdleFocus}>{m.people_finished()}</button></p>
+  {:else}
     {const name = $derived(nameWords(student))}
     {#if original !== undefined}
       {const other = $derived(nameWords(original))}

@@ -9,12 +9,18 @@
     record: RecordId;
     /** The student has no other way in. */
     isNeeded?: boolean;
+    onclose?: () => void;
   }
-  let { model, view, record, isNeeded = false }: Props = $props();
+  let { model, view, record, isNeeded = false, onclose }: Props = $props();
 
   const uid = $props.id();
   /** The link of the student for whom it was opened, even if a list's order puts another in their place. */
   let shown = $state<RecordId | null>(null);
+
+  function close(): void {
+    shown = null;
+    onclose?.();
+  }
 </script>
 
 {#if model.may('co-instructor')}
@@ -27,7 +33,7 @@
     </button>
   </p>
 {/if}
-{#if shown !== null}<LinkDialog {model} {view} record={shown} onclose={() => (shown = null)} />{/if}
+{#if shown !== null}<LinkDialog {model} {view} record={shown} onclose={close} />{/if}
 
 <style>
   span {

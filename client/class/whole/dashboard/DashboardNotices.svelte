@@ -49,7 +49,7 @@
   </Notice>
 {/snippet}
 
-<div class="screen-only" role="status">
+<div class="screen-only" role="status" style:--words="9rem">
   {#each view.warnings.filter((one) => !dismissed.includes(keyOf(one))) as warning (keyOf(warning))}
     <Notice icon="warn" onclose={() => (dismissed = [...dismissed, keyOf(warning)])}>
       {SENTENCES[warning.limit]({ assignment: 0, ...warning })}

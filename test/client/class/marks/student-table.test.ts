@@ -308,7 +308,10 @@ describe('while the class can see the screen', () => {
 
   test('“Hide names” leaves no name on the tries in a cell’s dialog', async () => {
     const conflicts = {
-      meeting_1: { flagged: true, entries: ['s1', 's2'].map((who) => ({ who, name: 'Bob Lee', marks: pair(50), counts: who === 's1' })) },
+      meeting_1: {
+        flagged: true,
+        entries: ['s1', 's2'].map((who) => ({ who, name: 'Bob Lee', marks: pair(50), counts: who === 's1' })),
+      },
     };
     const rows = CLASS.rows.with(1, { ...CLASS.rows[1], conflicts });
     await openStudents({ book: { ...CLASS, rows } });

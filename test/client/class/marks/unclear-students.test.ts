@@ -21,7 +21,13 @@ afterEach(() => {
 const enrolled = (name, rest = {}) => row(name, { id: `${name.length}00`, marks: [pair(50), null], ...rest });
 const stranger = (name, rest = {}) => row(name, { key: undefined, unlisted: 's9', marks: [null, pair(90)], ...rest });
 const fit = (name, mustChoose = false) => ({ record: `r-${name}`, mustChoose });
-const entry = (name, takenBy, fits = [], rest = {}) => ({ record: `r-${name}`, columns: ['homework_1'], fits, takenBy, ...rest });
+const entry = (name, takenBy, fits = [], rest = {}) => ({
+  record: `r-${name}`,
+  columns: ['homework_1'],
+  fits,
+  takenBy,
+  ...rest,
+});
 
 const FIRST = { who: 'p1', name: 'Bob Lee', done: 5, size: 5, marks: pair(40), counts: true };
 const SECOND = { who: 'p2', name: 'Bob Le', done: 4, size: 5, marks: pair(90) };
@@ -146,13 +152,15 @@ describe('the list', () => {
     expect(await screen.findAllByRole('radio')).toHaveLength(2);
   });
 
-  test('says that work was disowned, and doesn’t give it back in one press', async () => {
+  test('says that work was disowned, and doesn’t suggest giving it back', async () => {
     const disowned = entry('Ana Garcia (2)', 'keep-all-apart', [fit('Ana Garcia')], { disowned: true });
-    const { commands } = await openList({ students: [disowned] });
-    screen.getByText(/says that this work isn’t theirs/);
-    await press('Merge with Ana Garcia');
-    await screen.findByRole('dialog', { name: 'Merge Ana Garcia (2)' });
-    expect(commands()).toEqual([]);
+    await openList({ students: [disowned] });
+    const work = await region('Ana Garcia (2)');
+    work.getByText('Ana Garcia says that this work isn’t theirs.');
+    expect(work.getAllByRole('button').map(({ textContent }) => textContent.trim())).toEqual([
+      'Merge with…',
+      'Keep apart',
+    ]);
   });
 
   test('offers a numbered namesake the link of the name’s first user, who may be an impostor', async () => {
@@ -264,13 +272,16 @@ describe('the stop at the list', () => {
     expect(await screen.findByText('The course has every mark that can be sent.')).toBeTruthy();
   });
 
-  test.each(['assistant', 'marker'])('tells a colleague with the role “%s” and an empty list that somebody else has to go through it', async (role) => {
-    const save = await openMarks({ heldByOthers: true, view: { you: { ...ASSISTANT, role } } });
-    await press('Download CSV');
-    await screen.findByText(/Ask an instructor to go through that list/);
-    expect(screen.queryByRole('button', { name: /^Continue/ })).toBeNull();
-    expect(save).not.toHaveBeenCalled();
-  });
+  test.each(['assistant', 'marker'])(
+    'tells a colleague with the role “%s” and an empty list that somebody else has to go through it',
+    async (role) => {
+      const save = await openMarks({ heldByOthers: true, view: { you: { ...ASSISTANT, role } } });
+      await press('Download CSV');
+      await screen.findByText(/Ask an instructor to go through that list/);
+      expect(screen.queryByRole('button', { name: /^Continue/ })).toBeNull();
+      expect(save).not.toHaveBeenCalled();
+    },
+  );
 
   test('names nobody while names are hidden, and nor does the export behind it', async () => {
     setHiddenOnScreen('names', true);

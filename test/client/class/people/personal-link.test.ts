@@ -18,7 +18,8 @@ const NAMESAKE = row('Ana Garcia (2)', { record: 'rs2', key: undefined });
 const BOB = row('Bob Lee', { record: 'rs3', needsLink: true });
 
 const press = async (name) => fireEvent.click(await screen.findByRole('button', { name }));
-const shownCode = async (name) => (await screen.findByRole('img', { name: `QR code that signs in as ${name}` })).innerHTML;
+const shownCode = async (name) =>
+  (await screen.findByRole('img', { name: `QR code that signs in as ${name}` })).innerHTML;
 
 function codeOf(secret) {
   const text = `http://10.0.0.1:${location.port}/class/K7Q4MX#${secret}`;

@@ -134,23 +134,26 @@ async function upload() {
 test.each([
   ['anybody', false],
   ['roster', true],
-])('a roster is uploaded without the empty line that it warned about, and leaves joining at “%s”', async (joining, only) => {
-  const view = dashboardView({
-    roster: listed('Ann', 'Zoe'),
-    joining,
-  });
-  const { model, request } = previewing(view);
-  render(RosterCard, { view, model });
-  await fireEvent.input(screen.getByLabelText(/^Paste names, one per line/), { target: { value: 'Ann\n\nBob' } });
-  expect(screen.getByText('Line 2 is empty')).toBeTruthy();
-  await upload();
-  expect(request).toHaveBeenCalledWith('roster', {
-    students: listed('Ann', 'Bob'),
-    only,
-    seen: 'digest',
-    mode: 'add',
-  });
-});
+])(
+  'a roster is uploaded without the empty line that it warned about, and leaves joining at “%s”',
+  async (joining, only) => {
+    const view = dashboardView({
+      roster: listed('Ann', 'Zoe'),
+      joining,
+    });
+    const { model, request } = previewing(view);
+    render(RosterCard, { view, model });
+    await fireEvent.input(screen.getByLabelText(/^Paste names, one per line/), { target: { value: 'Ann\n\nBob' } });
+    expect(screen.getByText('Line 2 is empty')).toBeTruthy();
+    await upload();
+    expect(request).toHaveBeenCalledWith('roster', {
+      students: listed('Ann', 'Bob'),
+      only,
+      seen: 'digest',
+      mode: 'add',
+    });
+  },
+);
 
 test('an upload names who will be added and changed, and who will be removed if it replaces the roster', async () => {
   const view = dashboardView({ roster: listed('Ann', 'Zoe') });

@@ -24,7 +24,12 @@ const records = [{ record: 'rs1', name: 'Ann', id: null, email: null, username: 
 
 test.each([
   ['who is here', WhoIsHere, {}, /Ann/],
-  ['the way to the students who may be somebody else', DashboardNotices, { view: dashboardView({ unclear: 1 }) }, /aria-haspopup/],
+  [
+    'the way to the students who may be somebody else',
+    DashboardNotices,
+    { view: dashboardView({ unclear: 1 }) },
+    /aria-haspopup/,
+  ],
   ['a damaged record', DamagedRecords, { damaged }, /Ann/],
   ['the students who need practice', AssignDialog, { proposed, onclose: vi.fn() }, /Ann/],
   [

@@ -47,7 +47,8 @@ function dashboard() {
 const press = async (name: RegExp | string) => fireEvent.click(await screen.findByRole('button', { name }));
 
 const rowsOf = (records: readonly RecordView[]) => records.map((one) => ({ ...one, marks: [] }));
-const openRecords = (at: object) => openStudents({ book: bookOf(rowsOf(ALL), []), standings: {}, at, answers: { mergeTries: { tries: {} } } });
+const openRecords = (at: object) =>
+  openStudents({ book: bookOf(rowsOf(ALL), []), standings: {}, at, answers: { mergeTries: { tries: {} } } });
 
 async function unfoldRecord() {
   const fold = screen.getByText('Student record').closest('details');
@@ -117,9 +118,7 @@ test('deleting needs a second press, and is still reported once the student’s 
 
 test('the students to review are those who ask for deletion, which says if they are verified and can be declined', async () => {
   const { sent } = await openRecords({ filter: 'review' });
-  expect(bodyRows().map((row) => wordsOf(row.children[0]))).toEqual([
-    'Zoe not on the roster · asked for deletion',
-  ]);
+  expect(bodyRows().map((row) => wordsOf(row.children[0]))).toEqual(['Zoe not on the roster · asked for deletion']);
   await press(/^Zoe/);
   screen.getByText(/asked you to delete their data. They aren’t verified/);
   await press('Decline request');
