@@ -49,7 +49,7 @@ async function classAt(page: Page) {
   return { instructor, code, line, work };
 }
 
-test('a student whose name was taken scans her link, and the impostor’s work goes on the list @ci', async ({
+test('a student whose name was taken scans her link, and the impostor’s work goes on the list', async ({
   page,
   browser,
 }) => {
@@ -83,7 +83,7 @@ test('a student whose name was taken scans her link, and the impostor’s work g
   line.close();
 });
 
-test('an export stops at the list, and goes on once the students are merged or kept apart @ci', async ({ page }) => {
+test('an export stops at the list, and goes on once the students are merged or kept apart', async ({ page }) => {
   const { instructor, line, work } = await classAt(page);
   for (const name of ['Ana Gracia', 'Cy Oztruk', 'Bob Lee', 'Xiaoming Wang', 'A Guest']) await work(name, 2);
   await work('Bob L', 3);

@@ -29,7 +29,7 @@
   import { sectionFileSuffix } from '../../people/sections/sections.ts';
   import { isMeetingRunning } from '../../meetings/running-meeting.ts';
   import RunningNotice from '../RunningNotice.svelte';
-  import type { Stop } from '../whose-work/list-columns.ts';
+  import type { Stop } from '../whose-work/stop.ts';
   import UnclearDialog from '../whose-work/UnclearDialog.svelte';
   import Fault from '#client/ui/parts/Fault.svelte';
   import TickBox from '#client/ui/parts/TickBox.svelte';

@@ -19,7 +19,7 @@
   import { LiveQuery } from '../../base/fetched.svelte.ts';
   import OwnResults from '../results/OwnResults.svelte';
   import StudentsView from '../students/StudentsView.svelte';
-  import ItemResults from './ItemResults.svelte';
+  import ItemResults from '../cell/ItemResults.svelte';
   import MarkCell from './MarkCell.svelte';
 
   /** The table of students for one meeting or homework: its two marks, and where each student stood at the end of its week. */

@@ -29,7 +29,7 @@
   import { watchGradebook } from '../watch-gradebook.svelte.ts';
   import { inTermOrder } from './grid-columns.ts';
   import NoMarks from './NoMarks.svelte';
-  import OpenCell, { type CellSnapshot } from './OpenCell.svelte';
+  import OpenCell, { type CellSnapshot } from '../cell/OpenCell.svelte';
   import OpenColumn from './OpenColumn.svelte';
   import TermMarks from './TermMarks.svelte';
 

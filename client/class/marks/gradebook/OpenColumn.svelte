@@ -30,7 +30,7 @@
   import ColumnStudents from './ColumnStudents.svelte';
   import { gridColumnOf } from './grid-columns.ts';
   import MarkCell from './MarkCell.svelte';
-  import OpenCell, { type CellSnapshot } from './OpenCell.svelte';
+  import OpenCell, { type CellSnapshot } from '../cell/OpenCell.svelte';
 
   /** One column of the gradebook, shown instead of the term. Another column creates a new component. */
   interface Props extends DashboardProps {

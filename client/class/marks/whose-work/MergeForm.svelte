@@ -12,7 +12,7 @@
   import type { DashboardProps } from '../../base/class-model.svelte.ts';
   import { LiveQuery } from '../../base/fetched.svelte.ts';
   import RadioRow from '../../base/parts/RadioRow.svelte';
-  import { tryName, tryProgress } from './try-words.ts';
+  import { tryName, tryProgress } from '../cell/try-words.ts';
 
   /** Says what a merge of two students does, and asks which try counts wherever both have one. */
   interface Props extends DashboardProps {

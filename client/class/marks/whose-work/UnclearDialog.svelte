@@ -17,11 +17,12 @@
   import StepsAside from '../../base/parts/StepsAside.svelte';
   import LinkDialog from '../../people/records/LinkDialog.svelte';
   import { nameWords } from '../../people/student-names.ts';
-  import OpenCell, { type CellSnapshot } from '../gradebook/OpenCell.svelte';
+  import ConflictCard from '../cell/ConflictCard.svelte';
+  import OpenCell, { type CellSnapshot } from '../cell/OpenCell.svelte';
+  import { workColumnId } from '../cell/work-column.ts';
   import { watchGradebook } from '../watch-gradebook.svelte.ts';
-  import ConflictCard from './ConflictCard.svelte';
-  import { workColumnId, type Stop } from './list-columns.ts';
   import MergeDialog from './MergeDialog.svelte';
+  import type { Stop } from './stop.ts';
   import UnclearEntry from './UnclearEntry.svelte';
 
   /** The list of students who may be somebody else. With a `stop`, it has only what holds that up, and then leads back to it. */

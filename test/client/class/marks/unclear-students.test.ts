@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen, waitFor, within } from '../../suppo
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { setHiddenOnScreen } from '#client/class/base/hidden.svelte.ts';
 import AttemptsDownload from '#client/class/marks/exports/AttemptsDownload.svelte';
-import ConflictCard from '#client/class/marks/whose-work/ConflictCard.svelte';
+import ConflictCard from '#client/class/marks/cell/ConflictCard.svelte';
 import DashboardNotices from '#client/class/whole/dashboard/DashboardNotices.svelte';
 import MarksTab from '#client/class/whole/dashboard/MarksTab.svelte';
 import * as files from '#client/platform/browser/save-file.ts';

@@ -15,7 +15,7 @@
   import { cellWords, columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
   import { markKindWords } from '#client/ui/words/marks.ts';
   import type { DashboardProps } from '#client/class/base/class-model.svelte.ts';
-  import OpenCell, { type CellSnapshot } from '#client/class/marks/gradebook/OpenCell.svelte';
+  import OpenCell, { type CellSnapshot } from '#client/class/marks/cell/OpenCell.svelte';
 
   /** One student's marks for the term. All missed work can be excused at once, as for a late enrolment or an illness. */
   interface Props extends DashboardProps {

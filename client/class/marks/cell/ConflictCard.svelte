@@ -14,7 +14,7 @@
   import { columnWords } from '#client/ui/words/gradebook.ts';
   import type { ClassModel } from '../../base/class-model.svelte.ts';
   import { nameWords } from '../../people/student-names.ts';
-  import { workColumnId } from './list-columns.ts';
+  import { workColumnId } from './work-column.ts';
   import { tryName, tryProgress } from './try-words.ts';
 
   /** The tries in one cell, of which the instructor chooses one. If there is nothing to choose, the work is only confirmed. */

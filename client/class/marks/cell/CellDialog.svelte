@@ -21,7 +21,7 @@
   import { ruleListWords } from '#client/ui/words/by-id.ts';
   import { dateWords } from '#client/ui/words/dates.ts';
   import { withIdentifier } from '#client/ui/words/identities.ts';
-  import ConflictCard from '../whose-work/ConflictCard.svelte';
+  import ConflictCard from './ConflictCard.svelte';
   import RestartHomework from '../../homework/RestartHomework.svelte';
   import AdjustmentForm from './AdjustmentForm.svelte';
   import CorrectKey from '../../evidence/CorrectKey.svelte';
