@@ -105,9 +105,10 @@ export class NameSignIn {
     // Homework stays open in a locked class, so a student who comes for that only goes without a seat.
     const refusal = log.decided.locked && !fromHome ? refused('class-locked') : admission.refusalFor(entry);
     if (refusal !== null) return refusal;
-    if (newPin !== undefined) return checkPin(newPin);
     // Whoever sends a PIN means to come back, so that never makes a new student.
-    return admission.joining === 'no-pin' && pin === undefined ? null : refused('choose-pin', { name });
+    if (pin !== undefined) return refused('choose-pin', { name });
+    if (newPin !== undefined) return checkPin(newPin);
+    return admission.joining === 'no-pin' ? null : refused('choose-pin', { name });
   }
 
   #newcomer({ name, newPin }: Introduction, token: string, placed: Placement): Newcomer {

@@ -1,4 +1,5 @@
 /** Brings a class's connections and seats into line after browsers were signed out, or who is who has changed. */
+import { isHomeworkPseudonym } from '#shared/class/base/people.ts';
 import {
   recordOf,
   type Register,
@@ -37,12 +38,9 @@ export function followLeavers({ log, personalData, presence, rooms }: SeatParts,
   const leavers = [...state.left.keys()].filter((who) => !before.left.has(who));
   if (leavers.length === 0) return;
   personalData.signOutLeavers(leavers);
-  dismissFromRooms(
-    rooms,
-    state,
-    new Set(leavers.flatMap((who) => personalData.recordOf(who)?.pseudonyms ?? [])),
-    'removed',
-  );
+  // A meeting's rooms remove them by themselves, but their attempts at homework stay.
+  const people = leavers.flatMap((who) => personalData.recordOf(who)?.pseudonyms.filter(isHomeworkPseudonym) ?? []);
+  dismissFromRooms(rooms, state, new Set(people), 'removed');
 }
 
 export async function followSignIns(parts: SeatParts, before: Register, after: Register): Promise<void> {

@@ -19,7 +19,7 @@ describe('a typed name', () => {
 
   function outcome(said, rule) {
     const placed = placeName(register, names, said, rule);
-    if (placed.is === 'taken') return `ask ${placed.by.map(({ id }) => id)}`;
+    if (placed.is === 'taken') return `ask ${placed.by.map(({ id }) => id).join()}`;
     return placed.is === 'new' ? `new ${placed.entry?.id ?? 'student'}` : placed.is;
   }
 

@@ -84,9 +84,8 @@ async function join(
 
 /** Wrong PINs count against the name instead, because a whole class may come from one address, with its share of typos. */
 function comeBack({ names }: Classroom, said: Introduction, token: string, { throttle }: Caller): Promise<Admitted> {
-  const { newPin: _, ...returning } = said;
   return throttle.open('sign-in', async (): Promise<Admitted> => {
-    const student = await names.attend(returning, token);
+    const student = await names.attend(said, token);
     return typeof student === 'string' ? { ok: true } : student;
   });
 }

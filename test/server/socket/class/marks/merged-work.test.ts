@@ -63,7 +63,8 @@ describe('where both have a try', () => {
 
   test('the student goes on with the exit ticket that was chosen, which is in the instructor’s grid once', async () => {
     const { term, cellsOf } = await deviceClass();
-    const [ana, annie] = [await term.attend(ANA), await term.attend('Annie')];
+    const ana = await term.attend(ANA);
+    const annie = await term.attend('Annie');
     await term.step('ticket');
     await term.ticket(ana, [false]);
     await term.ticket(annie, [true, true]);

@@ -80,8 +80,8 @@ describe('clearing the whole list', () => {
     expect(recordsOf(await unclear({ type: 'keep-all-apart', records }))).toEqual(['rs2']);
     await term.restart();
     expect(recordsOf(await unclear())).toEqual(['rs2']);
-    expect((await term.table()).map(([name, mark]) => `${name} ${mark}`)).toEqual(
-      [ANA, BEN, 'Ana Garcai', 'Guest'].map((name) => `${name} 100`),
+    expect((await term.table()).map((row) => row.slice(0, 2))).toEqual(
+      [ANA, BEN, 'Ana Garcai', 'Guest'].map((name) => [name, 100]),
     );
   });
 

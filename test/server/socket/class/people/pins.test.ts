@@ -37,7 +37,7 @@ describe('wrong PINs', () => {
     const scene = await deviceClass();
     const phone = await scene.term.attend(ANA);
     const store = moodyStore(scene.term.store);
-    await scene.term.restart(async () => store);
+    await scene.term.restart(() => Promise.resolve(store));
     /** Sends forty wrong PINs and then the right one, all before the store has written anything. */
     async function guess() {
       const pins = [...Array.from({ length: 40 }, (_, i) => String(700_000 + i)), PIN];

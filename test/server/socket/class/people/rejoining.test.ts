@@ -40,10 +40,10 @@ test('a class that changes phones in a battle keeps its seats and games, and nob
 
 test('two students who are merged in a battle have the seat of the one who stays, also after a restart', async () => {
   const { live, rejoin, members } = await battles(8);
-  const [stays, goes] = [live.people[0], live.people[7]];
+  const [stays] = live.people;
   const place = live.placeOf(stays);
   await live.desk.ask('records', { command: { type: 'merge', from: 'rs8', into: 'rs1' } });
-  live.disconnect(goes);
+  live.disconnect(live.people[7]);
   for (const server of ['running', 'restarted']) {
     await live.pass(2);
     const { students, absent } = live.desk.view;

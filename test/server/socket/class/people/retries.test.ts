@@ -54,8 +54,11 @@ describe.each(Object.keys(WAYS))('%s', (way) => {
     const request = { code: term.code, token: newToken(), ...fields };
     Object.assign(fate, { writes, stops });
     await term.phone.request(name, request);
-    if (stops) await term.restart(async () => Object.assign(fate, { writes: Infinity }) && term.store);
-    fate.writes = Infinity;
+    const recover = () => {
+      fate.writes = Infinity;
+      return Promise.resolve(term.store);
+    };
+    await (stops ? term.restart(recover) : recover());
     accepted(await term.phone.request(name, request));
 
     await term.homework(1, { as: request.token }, RIGHT);
