@@ -30,9 +30,9 @@
 
   /** The students are grouped by the command for the whole list that takes them, so that it is plain what it will do. */
   const GROUPS = [
-    { takenBy: 'merge-all', heading: m.unclear_fit, all: m.unclear_merge_all },
-    { takenBy: 'keep-all-apart', heading: m.unclear_no_fit, all: m.unclear_all_apart },
-    { takenBy: null, heading: m.unclear_choose, all: null },
+    { takenBy: 'merge-all', heading: m.unclear_fit },
+    { takenBy: 'keep-all-apart', heading: m.unclear_no_fit },
+    { takenBy: null, heading: m.unclear_choose },
   ] as const;
   const STOP_WORDS = {
     export: { why: m.unclear_before_export, resume: m.unclear_resume_export },
@@ -160,17 +160,17 @@
       {#if hidden.names}
         <p><NamesSwitch /></p>
       {:else}
-        {#each GROUPS as { takenBy, heading, all } (takenBy)}
+        {#each GROUPS as { takenBy, heading } (takenBy)}
           {const members = $derived(students.filter(({ entry }) => entry.takenBy === takenBy))}
           {const flagged = $derived(takenBy === null ? cells : [])}
           {#if members.length + flagged.length > 0}
             <div role="group" aria-labelledby="{uid}-{takenBy}">
               <div class="group spread">
                 <p class="small bold muted" id="{uid}-{takenBy}">{heading()}</p>
-                {#if takenBy !== null && all !== null && members.length > 1}
+                {#if takenBy !== null && members.length > 1}
                   {const ids = $derived(members.map(({ entry }) => entry.record))}
                   <button class="button" onclick={({ detail }) => detail < 2 && void runOnAll(takenBy, ids)}>
-                    {all()}
+                    {takenBy === 'merge-all' ? m.unclear_merge_all() : m.unclear_all_apart()}
                   </button>
                 {/if}
               </div>
