@@ -49,7 +49,8 @@ function workTokensIn({ attempts, worksheets, portfolio }: ClassState): readonly
     .filter(({ token }) => !token.startsWith('revoked '))
     .map(({ assignment, person, token, device }) => {
       // A worksheet's lesson was begun with one of the worksheet's tokens.
-      const [only, ...others] = new Set(Object.values(worksheets.get(assignment)?.get(person)?.devices ?? {}));
+      const { tokens = [], devices = {} } = worksheets.get(assignment)?.get(person) ?? {};
+      const [only, ...others] = new Set([...tokens.map((one) => devices[one]), ...Object.values(devices)]);
       return { person, token, device: device ?? (others.length === 0 ? only : undefined) };
     });
   return [...ofSheets, ...ofAttempts];

@@ -99,7 +99,7 @@ function withWaitingWork(register: Register, id: RecordId, waitsFor: RecordId): 
   return withRecords(register, own.parts.map(waited));
 }
 
-/** The token of a worksheet or an attempt, with that of the device which began it. Releases before 0.11.0 knew no devices. */
+/** The token of a worksheet or an attempt. It stays valid with the device that it was issued to, and not at all if that is unknown. */
 export interface WorkToken {
   readonly token: string;
   readonly device: string | undefined;
@@ -161,20 +161,19 @@ function credentialsOf(record: StudentRecord, { state, tokenHash, workTokensOf }
   const devicesOf = (part: EarlierRecord): readonly string[] => {
     const paired = parts.filter((one) => (one.holder ?? one.id) === (part.holder ?? part.id));
     const pseudonyms = paired.flatMap((one) => one.pseudonyms);
-    const hasLeft = pseudonyms.some((who) => state.left.has(who)) && paired.flatMap(arrivalsOf).length === 0;
-    if (hasLeft || (part.unknown && !needsProof)) return [];
+    // A device with proof could take part under any known device's pseudonym.
+    const usable = parts.filter((one) => paired.includes(one) || (needsProof && !one.unknown));
+    const hasLeft = pseudonyms.some((who) => state.left.has(who)) && usable.flatMap(arrivalsOf).length === 0;
+    // A part that isn't `earlier` was salvaged from a damaged row, which may have said that its device was unknown or had no proof.
+    if (!part.earlier || hasLeft || (part.unknown && !needsProof)) return [];
     const devices = (part.devices ?? []).filter(({ proof }) => proof ?? !needsProof).map(({ token }) => token);
     // A token that was revoked has been replaced in the log by a value that is no hash.
     return needsProof ? devices : [...arrivalsOf(part).filter((token) => !token.startsWith('revoked ')), ...devices];
   };
-  // Somebody who only did homework before 0.11.0 has no device, so the tokens of that homework stand in for one.
-  const hasDevice = arrivals.length > 0 || needsProof || parts.some(({ devices }) => devices !== undefined);
-  const standIns = ({ pseudonyms }: EarlierRecord): readonly string[] =>
-    hasDevice ? [] : pseudonyms.flatMap(workTokensOf).map(({ token }) => token);
 
   const browsersOf = (part: EarlierRecord): readonly Browser[] => {
     const links = verified.length > 0 ? linkOf(part) : [];
-    return [...new Set([...devicesOf(part), ...standIns(part), ...links])].map((token) => {
+    return [...new Set([...devicesOf(part), ...links])].map((token) => {
       const workTokens = work.flatMap((one) => (one.device === token && one.token !== token ? one.token : []));
       return { token, ...(links.includes(token) && { vouched: true }), ...(workTokens.length > 0 && { workTokens }) };
     });
