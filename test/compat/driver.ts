@@ -21,7 +21,7 @@ export const RETURN_VISIT = Date.UTC(2026, 0, 6, 9);
 export const SEED = 'the-same-seed-for-every-game-000';
 
 /** How far the clock moves after each action. It exceeds the delay with which class views are batched. */
-const TICK_MS = 100;
+export const TICK_MS = 100;
 /** The server is idle after this many turns of the event loop without a pending call to its store or judge. */
 const IDLE_TURNS = 10;
 

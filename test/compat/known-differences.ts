@@ -45,8 +45,8 @@ const BACKUP_STANDS_STILL: KnownDifference = {
 
 const TYPED_NAMES_MARKS: KnownDifference = {
   checks: ['stored'],
-  at: /^Lea ownTerm: answer\.gradebook\.(columns\.(6|length)|rows\.0\.(record|marks\.(6|length)))$/,
-  reason: "A device that has only typed a name is shown neither an uploaded mark nor its record's id.",
+  at: /^Lea ownTerm: answer\.gradebook\.(columns|rows\.0\.marks)\.(6|length)$/,
+  reason: "A student who isn't verified isn't shown an uploaded mark.",
 };
 
 const TRUE_BREAKDOWN: KnownDifference = {
@@ -99,9 +99,86 @@ const POOLED_DEVICES: KnownDifference = {
   reason: "Mona's devices pool their activities, and the second is no merged record.",
 };
 
+const anyOf = (...patterns: RegExp[]): RegExp => new RegExp(patterns.map(({ source }) => source).join('|'));
+
+const OWN_RECORD_ID: KnownDifference = {
+  checks: ['stored'],
+  at: /^\w+ ownTerm: answer\.gradebook\.rows\.0\.record$/,
+  reason: "A student is told her record's real id, because who is on the roster is no secret.",
+};
+
+const DEVICES_OF_0_12_0: readonly KnownDifference[] = [
+  {
+    checks: ['stored'],
+    at: anyOf(
+      /^(Rhea|laptop) ownTerm: answer\.gradebook\.(partial|rows\.0\.(withheld|marks\.1))$/,
+      /^(Rhea|laptop) ownTerm: answer\.(standings|mistakes)\.choosing/,
+      /^(Rhea|laptop) enterClass: .*\.marks\.weakest\./,
+    ),
+    reason:
+      "Rhea's browsers show the try that the instructor chose, as the gradebook does, though it was another device's.",
+  },
+  {
+    checks: ['stored'],
+    at: /^warden gradebook: .*\.conflicts\.homework_1\.entries\.\d\.trust$/,
+    reason: "A try doesn't say how well its device was known.",
+  },
+  {
+    checks: ['wire'],
+    at: /^\w+ attempt: answer\.token$/,
+    reason: "The browser's token enters the attempt's room.",
+  },
+  {
+    checks: ['wire'],
+    at: anyOf(
+      /(: views\.mentor\.\w+|^mentor enterClass: answer\.class)\.students\.(6|length)$/,
+      /^borrowed attend: answer\.provisional$/,
+      /^(Hana|Ilya) enterClass: answer\.class\.waiting$/,
+      /^mentor \w+: answer\.(marks\.s7|gradebook\.rows\.5\.aliases\.(1|length))$/,
+    ),
+    reason: "Mona's borrowed phone signs in with her PIN, and needs no pseudonym or seat of its own.",
+  },
+  {
+    checks: ['wire'],
+    at: /^portal enterCourse: views\.convenor\.\w+\.absent\.length$/,
+    reason: 'A launch signs its student in with one request, where it took two.',
+  },
+  {
+    checks: ['wire'],
+    at: /: views\.(vic|stray|Cat)\.\w+\.name$|^vic enterClass: answer\.class\.name$/,
+    reason:
+      "A student's own page has the name in the gradebook once her work has been merged, or her name in meetings deleted.",
+  },
+  {
+    checks: ['wire'],
+    at: /(: views\.left\.\w+|^left enterClass: answer\.class)\.homework\.(1\.(assignment|title)|2|length)$/,
+    reason: "A latecomer isn't shown homework that is only for others.",
+  },
+  {
+    checks: ['wire'],
+    at: /: views\.(teacher|dean)\.\w+\.marking\.changes$/,
+    reason: "Eve's attempt and Mia's worksheet are withdrawn, so fewer marks have changed.",
+  },
+  {
+    checks: ['wire'],
+    at: anyOf(
+      /: views\.dean\.\w+\.assignments\.2\.(attempts|done)$/,
+      /^dean .*: answer\.(records|gradebook\.rows)\.2\.(aliases\.(0|length)|marks\.3)$/,
+      /^dean records keep: answer\.records\.4\.aliases\.1\.who$/,
+    ),
+    reason: "Mia's worksheet is withdrawn, and Lev gets its pseudonym.",
+  },
+  {
+    checks: ['wire'],
+    at: /^dean (records( delete)?: answer\.records|gradebook: answer\.gradebook\.rows)\.(4|length)$/,
+    reason: "The split of Lev's pseudonyms is withdrawn, so deleting him leaves no row behind.",
+  },
+];
+
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '0.11.0': [OTHERS_EXTENSION, CUMULATIVE_STANDINGS, PAUSED_TURN, POOLED_DEVICES],
+  '0.12.0': [OWN_RECORD_ID, ...DEVICES_OF_0_12_0],
+  '0.11.0': [OWN_RECORD_ID, OTHERS_EXTENSION, CUMULATIVE_STANDINGS, PAUSED_TURN, POOLED_DEVICES],
   '0.10.0': [
     CUMULATIVE_STANDINGS,
     OTHERS_EXTENSION,

@@ -16,7 +16,7 @@ import { unexplained } from './known-differences.ts';
 import { CAMPUS_VARIABLES, startProvider } from './provider.ts';
 import { differences, replay } from './replay.ts';
 import { kindOf, readReleases, readVisit } from './transcript.ts';
-import { withUpgradeSteps } from './upgrade-steps.ts';
+import { firstVisitUpgrade } from './upgrade-steps.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const [release] = readReleases().slice(-1);
@@ -30,7 +30,7 @@ describe(`release ${release.number}`, () => {
       store: memoryStore,
       start: FIRST_VISIT,
       wireVersion,
-      upgrade: withUpgradeSteps,
+      upgrade: firstVisitUpgrade(),
     });
     expect(unexplained(release.number, 'wire', replayed.differences)).toEqual([]);
   });

@@ -1,4 +1,6 @@
 /** Exports all the marks of the class in `scenario-marks.ts`, as the dashboard's buttons do. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
@@ -7,15 +9,18 @@ import type { ExportCode } from './exports.ts';
 import { tokenOf } from './recording.ts';
 import type { MarkedClass } from './scenario-marks-devices.ts';
 import { DEADLINE } from './scenario-marks.ts';
+import { MARKS_FOLDER } from './transcript.ts';
 
 /** The marks are exported twice. */
 export const DAYS = { 'before the deadline': RETURN_VISIT, 'after the deadline': DEADLINE + 86_400_000 };
 
 export type Files = Record<string, string>;
 
-/** It has `devices` from 0.11.0 on, and `work` from 0.12.0 on. */
+/** It has `devices` from 0.11.0 on. */
 interface StoredClass extends Partial<MarkedClass> {
   readonly code: string;
+  /** Only in 0.12.0: the tokens of each student's worksheets and attempts, under keys such as `phone homework_15`. An attempt has a room. */
+  readonly work?: Record<string, Record<string, { readonly token: string; readonly room?: string }>>;
   readonly files: Record<keyof typeof DAYS, Files>;
 }
 
@@ -24,6 +29,9 @@ export interface StoredMarks extends StoredClass {
   /** The classes of `scenario-marks-access.ts`, by their instructors' names. Only from 0.12.0 on. */
   readonly restricted?: Record<string, StoredClass>;
 }
+
+export const storedMarks = (commit: string) =>
+  JSON.parse(readFileSync(path.join(MARKS_FOLDER, `${commit}.json`), 'utf8')) as StoredMarks;
 
 export type Dashboard = Awaited<ReturnType<typeof dashboardAt>>;
 

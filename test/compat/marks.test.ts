@@ -1,20 +1,18 @@
 /** An upgrade changes no mark, status or average, unless it was wrong. See README.md in this folder. */
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
-import { WIRE_VERSION } from '#shared/wire/wire.ts';
-import { startServer } from '../support/live-server.ts';
+import { isLong } from '../support/seeds.ts';
 import { expectSumsToGiveMarks } from '../support/shown-sums.ts';
-import { Driver } from './driver.ts';
-import { dashboardAt, DAYS, marksFiles, type Files, type StoredMarks } from './marks-files.ts';
+import { dashboardAt, DAYS, marksFiles, storedMarks as stored, type Files } from './marks-files.ts';
 import { ROSTER } from './scenario-marks.ts';
-import { folderWith, openFolder, useEnglishBrowser } from './stored-data.ts';
+import { folderWith, openFolder, useEnglishBrowser, visit } from './stored-data.ts';
 import * as todaysPage from './todays-page.ts';
 import { MARKS_FOLDER, readReleases } from './transcript.ts';
 import { shownSteps } from '#shared/class/meetings/agenda/shown-agenda.ts';
 import { FALLBACK_STEPS } from '#shared/class/meetings/agenda/agenda.ts';
-import { classStream } from '#shared/host/base/stream-names.ts';
+import { classStream, rosterStream } from '#shared/host/base/stream-names.ts';
+import { recordsInRows } from '#shared/class/people/records/stored-records.ts';
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { CORRECTED_CELLS, COUNTED_DURING_MEETING, COUNTED_SOONER, WITH_WAITING_WORK } from './corrected-marks.ts';
 import { BREAKDOWN } from './known-differences.ts';
@@ -22,8 +20,6 @@ import { columnTraits } from '#shared/class/marks/gradebook.ts';
 
 type Row = Record<string, string>;
 
-const stored = (name: string) =>
-  JSON.parse(readFileSync(path.join(MARKS_FOLDER, `${name}.json`), 'utf8')) as StoredMarks;
 const rowsIn = (text = '') => Papa.parse<Row>(text, { header: true, delimiter: ',' }).data;
 const whose = (row: Row) => row['session'] ?? row['name'] ?? row['Student'] ?? row['Email address'] ?? row['ID number'];
 
@@ -56,17 +52,12 @@ async function readToday(name: string, start: number, restarts: number, read, in
   useEnglishBrowser();
   for (let left = restarts; ; left -= 1) {
     const store = await openFolder(folder);
-    const driver = new Driver(start, WIRE_VERSION);
-    const server = await startServer({ store: driver.tracked(store), clock: driver.clock, wallTime: driver.wallTime });
-    driver.origin = server.origin;
-    try {
+    const result = await visit(store, start, async (driver) => {
       const dashboard = await dashboardAt(driver, code, instructor);
       await expectEveryPlan(dashboard, await store.read(classStream(code)));
-      if (left === 0) return await read(dashboard);
-    } finally {
-      driver.close();
-      await server.close();
-    }
+      return left === 0 && read(dashboard);
+    });
+    if (left === 0) return result;
   }
 }
 
@@ -193,42 +184,53 @@ describe.each(Object.entries(DAYS))('marks exported %s', (day, start) => {
   });
 });
 
-describe('the devices that release 0.11.0 stored', () => {
-  const name = '30dc7ffe';
-  const start = DAYS['after the deadline'];
+test('a class of release 0.12.0 exports the same weakest concepts', async () => {
+  const day = 'before the deadline';
+  const weakest = (files: Files) =>
+    Object.entries(files).flatMap(([file, text]) =>
+      rowsIn(text).flatMap((row) => (row['weakest'] ? `${file}, ${whose(row)}: ${row['weakest']}` : [])),
+    );
+  const before = weakest(stored('45bf44ef').files[day]);
+  expect(before).not.toEqual([]);
+  expect(weakest(await exportedToday('45bf44ef', DAYS[day]))).toEqual(before);
+});
 
-  test('give the corrected marks', async () => {
-    const rows = rowsIn((await exportedToday(name, start))['understanding']);
-    for (const [student, cells] of Object.entries(CORRECTED_CELLS[name])) {
-      const row = rows.find((one) => one['name'] === student);
-      const marksIn = (id) =>
-        ['understanding', 'participation'].map((kind) => JSON.parse(row[`${id}_${kind}`] || 'null'));
-      expect(Object.fromEntries(Object.keys(cells).map((id) => [id, marksIn(id)])), student).toEqual(cells);
+/** Releases 0.11.0 and 0.12.0 stored devices, and the oldest stored no records. */
+const SAMPLED = readReleases().filter(({ number }) => isLong || ['0.1.0', '0.11.0', '0.12.0'].includes(number));
+
+test.each(SAMPLED.map(({ number, commit }) => [number, commit]))(
+  'a class of release %s has the same marks, standings and list after its records are stored in today’s form',
+  async (_, name) => {
+    const { code } = stored(name);
+    const folder = folderWith(path.join(MARKS_FOLDER, `${name}.db`));
+    useEnglishBrowser();
+    async function readAndEdit() {
+      const store = await openFolder(folder);
+      const records = recordsInRows(await store.names(rosterStream(code)));
+      const shown = await visit(store, DAYS['after the deadline'], async (driver) => {
+        const dashboard = await dashboardAt(driver, code);
+        const files = await marksFiles(todaysPage, dashboard);
+        const answers = [];
+        for (const request of ['records', 'standings', 'unclear']) answers.push(await dashboard.request(request, {}));
+        // Any edit stores the records, even one that changes none.
+        await dashboard.request('records', { command: { type: 'let-in', students: [] } });
+        return { files, answers };
+      });
+      return { shown, isUpgraded: records.length > 0 && !records.some(({ earlier }) => earlier) };
     }
-  });
+    const first = await readAndEdit();
+    expect(first.isUpgraded).toBe(false);
+    expect(await readAndEdit()).toEqual({ ...first, isUpgraded: true });
+  },
+);
 
-  test('flag each cell with two tries, a try that was paired after others were dropped, and work that waited under proof', async () => {
-    const { rows } = await readToday(name, start, 0, async ({ request }) => (await request('gradebook', {})).gradebook);
-    const flagged = rows.flatMap(({ name: student, conflicts = {} }) => {
-      const columns = Object.keys(conflicts).filter((id) => conflicts[id].flagged);
-      return columns.length === 0 ? [] : [[student, columns.join(' ')]];
-    });
-    expect(Object.fromEntries(flagged)).toMatchInlineSnapshot(`
-      {
-        "Admit Plain": "meeting_6 homework_15",
-        "Admit Work": "meeting_6 homework_15",
-        "Bulk Repeat": "homework_15",
-        "Eve": "homework_1 homework_2 homework_3 homework_4 homework_5 homework_6 homework_10 homework_11 homework_12",
-        "Joined Chosen": "meeting_6 homework_15",
-        "Joined Kept": "meeting_6 homework_15",
-        "Joined Open": "meeting_6 homework_15",
-        "Later Retry": "meeting_6 meeting_7",
-        "Link Foreign": "meeting_6 homework_15",
-        "Private Windows": "meeting_6",
-        "Waiting Proven": "homework_15 homework_16",
-        "Waiting Repeat": "homework_15",
-        "Waiting Ticket": "meeting_6",
-      }
-    `);
-  });
+test('the devices that release 0.11.0 stored give the corrected marks', async () => {
+  const name = '30dc7ffe';
+  const rows = rowsIn((await exportedToday(name, DAYS['after the deadline']))['understanding']);
+  for (const [student, cells] of Object.entries(CORRECTED_CELLS[name])) {
+    const row = rows.find((one) => one['name'] === student);
+    const marksIn = (id) =>
+      ['understanding', 'participation'].map((kind) => JSON.parse(row[`${id}_${kind}`] || 'null'));
+    expect(Object.fromEntries(Object.keys(cells).map((id) => [id, marksIn(id)])), student).toEqual(cells);
+  }
 });

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { WorksheetView } from '#shared/class/homework/worksheets.ts';
 import type { DashboardView, StudentView } from '#shared/wire/class-view.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
+import { PIN } from '../support/by-name.ts';
 import type { Driver } from './driver.ts';
 import { kindOf, type Action, type Step } from './transcript.ts';
 
@@ -13,7 +14,6 @@ export interface Reply {
   readonly text: string;
   readonly link: string;
   readonly links: readonly { readonly record: string; readonly link: string }[];
-  readonly pin: string;
   readonly room: RoomView;
   readonly class: DashboardView & Pick<StudentView, 'quiz'>;
   readonly worksheet: WorksheetView;
@@ -147,6 +147,22 @@ function clientOf({ perform, lastLetter, seen }: Conversation, who: string) {
 }
 
 export type Client = ReturnType<typeof clientOf>;
+
+/** Joins a class under a new name. */
+export const attend = ({ send, token }: Client, code: string, name: string, fields: object = {}, refusal?: string) =>
+  send('attend', { code, token, name, newPin: PIN, ...fields }, refusal);
+
+/** Signs another browser in as the student who has joined under this name. */
+export const comeBack = ({ send, token }: Client, code: string, name: string, refusal?: string) =>
+  send('attend', { code, token, name, pin: PIN }, refusal);
+
+export const signInByLink = (
+  { send, token }: Client,
+  code: string,
+  secret: string,
+  fields: object = {},
+  refusal?: string,
+) => send('signIn', { code, token, by: { kind: 'link', secret }, ...fields }, refusal);
 
 export function clientsOf<Name extends string>(conversation: Conversation, ...names: Name[]) {
   const clients = names.map((name) => [name, clientOf(conversation, name)]);

@@ -22,9 +22,9 @@ export type ReleaseCode = typeof releaseCode;
 /** These list what the recorders import. They are copied into the release, where their paths lead to its own modules. */
 const IMPORT_LISTS = ['release-code.ts', 'todays-page.ts'];
 
-/** Room and class codes, sessions, tokens, links, pins, the secrets of a sign-in or a launch, and letter ids. */
+/** Room and class codes, sessions, tokens, links, the secrets of a sign-in or a launch, and letter ids. */
 const RANDOM_ID =
-  /"([A-Z0-9]{6})"|"(?:session|token|link|pin|url|flow|response|proof|idToken)":"([^"]+)"|"state":"([^"]+)"(?=,"idToken")|"(?:id|letter)":"([0-9a-z]{12})"/g;
+  /"([A-Z0-9]{6})"|"(?:session|token|link|url|flow|response|proof|idToken)":"([^"]+)"|"state":"([^"]+)"(?=,"idToken")|"(?:id|letter)":"([0-9a-z]{12})"/g;
 
 /** The parts of a Valibot schema that lead to the types of commands. */
 interface Schema {

@@ -7,9 +7,10 @@ import type { Store } from '#shared/host/base/store.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { startServer } from '../support/live-server.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
-import { Driver, SEED } from './driver.ts';
+import { Driver, SEED, TICK_MS } from './driver.ts';
 import { CAMPUS_VARIABLES } from './provider.ts';
-import { isBefore, kindOf, parseLines, REMOVED, type Release, type Step } from './transcript.ts';
+import { isBefore, kindOf, parseLines, REMOVED, type Action, type Release, type Step } from './transcript.ts';
+import type { Upgrade } from './upgrade-steps.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
 import { Situation } from '#shared/protocols/paxos/cunning/field.ts';
 
@@ -85,8 +86,6 @@ interface Visit {
   readonly start: number;
   /** The version that the clients announce. It defaults to today's. */
   readonly wireVersion?: number;
-  /** Changes a request before it is sent. */
-  readonly upgrade?: (step: Step) => Step;
 }
 
 /** Starts today's server as the recorder starts a release's. Closes it and its store when the test ends. */
@@ -122,7 +121,14 @@ function keepRecordedPace(): void {
   onTestFinished(() => mayStarve.mockRestore());
 }
 
-export async function replay(release: Release, transcript: readonly Step[], visit: Visit): Promise<Replayed> {
+const timeOf = (step: Step): Action =>
+  step.request === 'wait' ? step : { who: step.who, request: 'wait', payload: TICK_MS };
+
+export async function replay(
+  release: Release,
+  transcript: readonly Step[],
+  visit: Visit & { readonly upgrade: Upgrade },
+): Promise<Replayed> {
   if (isBefore(release, '0.11.0')) keepRecordedPace();
   const driver = await drive(visit, recordedProtocols(release));
   const ids = new IdMap();
@@ -130,9 +136,11 @@ export async function replay(release: Release, transcript: readonly Step[], visi
   const steps: Step[] = [];
   const found: Difference[] = [];
   for (const [i, recorded] of transcript.entries()) {
-    const { answer, frames = {}, views: changes = {}, ids: newIds, ...action } = recorded;
-    const todays = JSON.parse(ids.translate(JSON.stringify(action))) as typeof action;
-    const step = await driver.perform(visit.upgrade?.(todays) ?? todays);
+    const { answer, frames = {}, views: changes = {}, ids: newIds } = recorded;
+    const upgraded = visit.upgrade(recorded, i + 1);
+    const { who: sender, request, payload, noCallback, replaces } = upgraded ?? timeOf(recorded);
+    const action = JSON.stringify({ who: sender, request, payload, noCallback, replaces });
+    const step = await driver.perform(JSON.parse(ids.translate(action)) as Action);
     steps.push(step);
     ids.announce(newIds);
     // Each view that changed is compared in full.
@@ -142,8 +150,9 @@ export async function replay(release: Release, transcript: readonly Step[], visi
         (changed[who] ??= {})[code] = Object.assign(((views[who] ??= {})[code] ??= {}), fields);
       }
     }
+    if (upgraded === null) continue;
     for (const [part, expected] of Object.entries({ answer, frames, views: changed })) {
-      const inPart = differences(expected, step[part as keyof Step], `${action.who} ${kindOf(action)}: ${part}`, ids);
+      const inPart = differences(expected, step[part as keyof Step], `${sender} ${kindOf(recorded)}: ${part}`, ids);
       found.push(...inPart.map((difference) => ({ ...difference, line: i + 1 })));
     }
   }

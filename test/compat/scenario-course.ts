@@ -1,5 +1,5 @@
 /** The part of the scenario for campaigns, an instructor's own material, student records and personal links. */
-import { clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
+import { attend, clientsOf, PROMISE, SETTINGS, signInByLink, type Recording } from './recording.ts';
 import { COMMIT_SETTINGS, SCENE_LESSON } from './scenario-term.ts';
 
 const MAJORITY = {
@@ -71,17 +71,11 @@ async function ownMeeting(recording: Recording) {
   await dean.send('roster', { students: entries.slice(0, 3), only: false, mode: 'replace' });
   await dean.send('roster', { students: entries.slice(3), only: false, mode: 'add' });
   const [link = '', , miasLink = ''] = (await dean.send('links', {})).links.map((one) => one.link);
-  await zoe.send('signIn', { code, link });
-  await abe.send('attend', { code, name: 'Abe Stone', token: abe.token });
-  await stray.send('attend', { code, name: 'E. Roth', token: stray.token });
-  const tokens = new Map([
-    [zoe, link],
-    [abe, abe.token],
-    [stray, stray.token],
-  ]);
-  const enterClass = async (student: typeof zoe) =>
-    (await student.send('enterClass', { code, token: tokens.get(student) })).class;
-  for (const student of tokens.keys()) await enterClass(student);
+  await signInByLink(zoe, code, link);
+  await attend(abe, code, 'Abe Stone');
+  await attend(stray, code, 'E. Roth');
+  const enterClass = async ({ send, token }: typeof zoe) => (await send('enterClass', { code, token })).class;
+  for (const student of [zoe, abe, stray]) await enterClass(student);
 
   const go = (from: number, to = from + 1) => dean.teach('go', { from, to });
   await go(0);
@@ -100,7 +94,7 @@ async function ownMeeting(recording: Recording) {
   for (const [student, seat] of Object.entries({ s1: 'P1', s2: 'A1', s3: 'A2' }))
     await dean.teach('move', { student, place: { room, seat, role: 'player' } });
   await go(3);
-  await zoe.enter(room, link);
+  await zoe.enter(room);
   const session = (await abe.enter(room)).room.game?.session;
   await zoe.act('prepare', { to: ['A1'], n: 1 });
   await zoe.wait();
@@ -130,23 +124,23 @@ async function ownMeeting(recording: Recording) {
 }
 
 /** Homework for everyone, for one student and for practice, and every change that an instructor can make to a record. */
-async function records(recording: Recording, { code, link, miasLink }: Awaited<ReturnType<typeof ownMeeting>>) {
+async function records(recording: Recording, { code, miasLink }: Awaited<ReturnType<typeof ownMeeting>>) {
   const { dean, zoe, abe, mia, left } = clientsOf(recording, 'dean', 'zoe', 'abe', 'mia', 'left');
   const task = { kind: 'puzzles', puzzles: ['no-report', 'one-reply'] };
   await dean.teach('assign', { task, title: 'Puzzles', until: DEADLINE });
   await dean.teach('assign', { task, title: 'For Zoe', until: null, records: ['r1'] });
   await dean.teach('assign', { task, title: 'Practice', until: null, leftOut: true });
-  const solve = async (student: typeof zoe, assignment: number, who: object) => {
-    const token = tokenOf(`sheet-${assignment}-${student.token.slice(0, 4)}`);
-    await student.send('beginWorksheet', { code, assignment, token, ...who });
+  const solve = async ({ send, token }: typeof zoe, assignment: number) => {
+    await send('beginWorksheet', { code, assignment, token });
     const command = { type: 'solve', puzzle: 'no-report', moves: recording.solution('no-report') };
-    await student.send('worksheet', { code, assignment, token, command });
+    await send('worksheet', { code, assignment, token, command });
   };
-  await zoe.send('assignment', { code, assignment: 2, as: link });
-  await solve(zoe, 1, { as: link });
-  await solve(zoe, 2, { as: link });
-  await solve(abe, 1, { as: abe.token });
-  await solve(mia, 3, { as: miasLink });
+  await zoe.send('assignment', { code, assignment: 2, as: zoe.token });
+  await solve(zoe, 1);
+  await solve(zoe, 2);
+  await solve(abe, 1);
+  await signInByLink(mia, code, miasLink);
+  await solve(mia, 3);
 
   const change = (type: string, fields: object) => dean.send('records', { command: { type, ...fields } });
   const adjust = (record: string, column: string, adjustment: object) =>
@@ -158,19 +152,18 @@ async function records(recording: Recording, { code, link, miasLink }: Awaited<R
   await adjust('r3', 'meeting_1', { excused: true });
   await adjust('r4', 'homework_1', { until: Date.UTC(2026, 1, 1) });
   await change('replace-link', { record: 'r3' });
-  await mia.send('signIn', { code, link: miasLink }, 'bad-personal-link');
+  await signInByLink(mia, code, miasLink, {}, 'bad-personal-link');
 
-  await left.send('attend', { code, name: 'Lev', token: left.token });
+  await attend(left, code, 'Lev');
   await left.send('enterClass', { code, token: left.token });
-  await solve(left, 1, { as: left.token });
+  await solve(left, 1);
   await left.study('leave');
-  await change('keep', { record: 'rs4' });
-  await change('split', { who: 's4' });
-  await change('delete', { record: 'rs4' });
+  await change('keep', { record: 'rs5' });
+  await change('delete', { record: 'rs5' });
   await dean.teach('count-column', { column: 'homework_2', on: false });
-  await dean.teach('require-links', { on: true });
-  await abe.send('ownTerm', {}, 'link-required');
-  await zoe.send('ownTerm', {});
+  await dean.teach('set-joining', { joining: 'nobody' });
+  await attend(left, code, 'Lev', {}, 'names-closed');
+  for (const student of [abe, zoe]) await student.send('ownTerm', {});
 }
 
 /** A rehearsal whose rooms play the campaign, and the ways in which students with homework leave it. */
@@ -182,9 +175,9 @@ async function rehearsal(recording: Recording): Promise<void> {
   await coach.send('enterClass', { code, token: coach.token });
   await coach.teach('assign', { task: { kind: 'puzzles', puzzles: ['no-report'] }, title: null, until: null });
   for (const [name, student] of students) {
-    await student.send('attend', { code, name, token: student.token });
+    await attend(student, code, name);
     await student.send('enterClass', { code, token: student.token });
-    await student.send('beginWorksheet', { code, assignment: 1, token: tokenOf(`sheet-${name}`), as: student.token });
+    await student.send('beginWorksheet', { code, assignment: 1, token: student.token });
   }
   await coach.teach('go', { from: 0, to: 1 });
   await coach.teach('hold-nights', { on: true });
@@ -227,8 +220,8 @@ export async function courseReturnVisit(recording: Recording, stored: Awaited<Re
   await dean.send('session', { session });
   await readMarks(recording);
   await dean.send('links', {});
-  await zoe.send('signIn', { code, link });
-  await zoe.send('enterClass', { code, token: link });
+  await signInByLink(zoe, code, link);
+  await zoe.send('enterClass', { code, token: zoe.token });
   await zoe.send('ownTerm', {});
 
   const { room } = stored;

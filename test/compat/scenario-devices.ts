@@ -1,10 +1,11 @@
-/** The part of the scenario for a student's devices, raised hands, released keys and a meeting's recap. */
-import { clientsOf, tokenOf, type Client, type Recording } from './recording.ts';
+/** The part of the scenario for a student's devices, the students who may be somebody else, raised hands, released keys and a meeting's recap. */
+import { attend, clientsOf, comeBack, signInByLink, tokenOf, type Client, type Recording } from './recording.ts';
 import { beginSheet } from './scenario-mastery.ts';
 import { hangUp } from './scenario-rooms.ts';
 import { RICH_QUESTION } from './scenario-sections.ts';
 
 const PASSPHRASE = 'a phone and a laptop';
+const OTHER_PIN = '730194';
 const PLAN = [{ kind: 'arrive' }, { kind: 'ticket', questions: [RICH_QUESTION] }, { kind: 'end' }].map((step) => ({
   ...step,
   minutes: null,
@@ -12,26 +13,24 @@ const PLAN = [{ kind: 'arrive' }, { kind: 'ticket', questions: [RICH_QUESTION] }
 
 const enterClass = async ({ send, token }: Client, code: string) => (await send('enterClass', { code, token })).class;
 
-/** Rhea pairs a laptop, Saul has a namesake and is approved, and Tove uses her link after she has typed her name. */
+/** Rhea signs in on a laptop, Saul has a namesake and changes his PIN, and Tove uses her link after she has typed her name. */
 async function devices(recording: Recording, code: string): Promise<void> {
   const { warden, Rhea, Saul, Tove } = clientsOf(recording, 'warden', 'Rhea', 'Saul', 'Tove');
   const { laptop, namesake } = clientsOf(recording, 'laptop', 'namesake');
   const students = [Rhea, Saul, Tove].map(({ who }, i) => ({ name: who, id: `90${i}`, email: null }));
   await warden.send('roster', { students, only: false });
   for (const student of [Rhea, Saul, Tove]) {
-    await student.send('attend', { code, name: student.who, token: student.token });
+    await attend(student, code, student.who);
     await enterClass(student, code);
   }
-  const { pin } = await Rhea.send('offerPin', { code, token: Rhea.token });
-  await laptop.send('pair', { code, token: laptop.token, pin });
-  await Rhea.send('pinStatus', { code, token: Rhea.token, pin });
-  await namesake.send('pair', { code, token: namesake.token, pin }, 'bad-pin');
-  await namesake.send('attend', { code, name: 'Saul', token: namesake.token });
-  await namesake.send('namesake', { code, token: namesake.token });
-  await warden.send('records', { command: { type: 'approve', who: 's2' } });
+  await attend(laptop, code, 'Rhea', {}, 'enter-pin');
+  await comeBack(laptop, code, 'Rhea');
+  await namesake.send('attend', { code, token: namesake.token, name: 'Saul', pin: OTHER_PIN }, 'wrong-pin');
+  await attend(namesake, code, 'Saul', { namesake: true });
+  await Saul.send('setPin', { code, token: Saul.token, pin: OTHER_PIN });
   const link = (await warden.send('links', {})).links[2]?.link;
-  await Tove.send('signIn', { code, link, token: Tove.token, preview: true });
-  await Tove.send('signIn', { code, link, token: Tove.token, mine: true });
+  await signInByLink(Tove, code, link, { preview: true });
+  await signInByLink(Tove, code, link, { mine: true });
   await hangUp({ Tove, namesake });
 }
 
@@ -51,23 +50,29 @@ async function meeting(recording: Recording, code: string): Promise<void> {
   await warden.teach('next-meeting', { from: 1 });
 }
 
-/** Three more devices type Rhea's name and repeat her homework, and the instructor deals with each. A fourth gives the name up. */
-async function secondTries(recording: Recording, code: string): Promise<void> {
+/** Homework is done under four names that aren't on the roster, and the instructor deals with each. A fifth is given up. */
+async function unclearStudents(recording: Recording, code: string): Promise<void> {
   const { warden, kiosk } = clientsOf(recording, 'warden', 'kiosk');
   const task = { kind: 'questions', concepts: ['choosing'], count: 2 };
   await warden.teach('assign', { task, title: 'Quiz', until: null, scheme: 2 });
-  for (const [device, answers] of Object.entries({ Rhea: 'rw', chosen: 'rr', moved: 'wr', discarded: 'ww' })) {
-    if (device !== 'Rhea') await kiosk.send('attend', { code, name: 'Rhea', token: tokenOf(device), returning: true });
-    const sheet = await beginSheet(recording, code, 1, device);
+  for (const [name, answers] of Object.entries({ Rhea: 'rw', Rea: 'rr', Tovee: 'wr', Guest: 'ww', Visitor: 'rw' })) {
+    if (name !== 'Rhea') await attend({ ...kiosk, token: tokenOf(name) }, code, name, { fromHome: true });
+    const sheet = await beginSheet(recording, code, 1, name);
     await sheet.answer(answers);
   }
+  const [second, typo, guest, visitor] = (await warden.send('unclear', {})).students.map(({ record }) => record);
+  const merge = { from: second, into: 'r1' };
+  const column = 'homework_1';
+  await warden.send('mergeTries', merge);
   for (const command of [
-    { type: 'discard-work', who: 'p4' },
-    { type: 'move-work', who: 'p3', to: 'r2' },
-    { type: 'settle', column: 'homework_1', seen: ['p1', 'p2'], counts: 'p2' },
+    { type: 'merge', ...merge, counts: [{ column, who: 'p1' }] },
+    { type: 'merge-all', records: [typo] },
+    { type: 'keep-apart', record: guest },
+    { type: 'keep-all-apart', records: [visitor] },
   ])
-    await warden.send('records', { command: { ...command, record: 'r1' } });
-  await kiosk.send('attend', { code, name: 'Rhea', token: kiosk.token, returning: true });
+    await warden.send('unclear', { command });
+  await warden.send('records', { command: { type: 'settle', record: 'r1', column, seen: ['p1', 'p2'], counts: 'p2' } });
+  await attend(kiosk, code, 'Mistyped');
   await kiosk.send('dropName', { code, token: kiosk.token });
   await hangUp({ kiosk });
 }
@@ -96,6 +101,7 @@ export async function devicesReadBack(recording: Recording, code: string): Promi
   await warden.send('gameResults', {});
   await warden.send('sheets', {});
   await warden.send('gradebook', {});
+  await warden.send('unclear', {});
   await hangUp({ warden, library, ...students });
 }
 
@@ -105,7 +111,7 @@ export async function devicesFirstVisit(recording: Recording): Promise<string> {
   await enterClass(warden, code);
   await devices(recording, code);
   await meeting(recording, code);
-  await secondTries(recording, code);
+  await unclearStudents(recording, code);
   await signOut(recording, code);
   await devicesReadBack(recording, code);
   return code;

@@ -12,9 +12,15 @@ async function launch(browser: Client, sub: string): Promise<string> {
   return (await browser.send('finishLaunch', { flow, state, idToken })).proof;
 }
 
-/** Returns a student's personal link or a teacher's token, or null while they wait. */
-export async function enterCourse(browser: Client, code: string, sub: string): Promise<string> {
+/** Returns a teacher's token, or null while they wait. */
+async function enterCourse(browser: Client, code: string, sub: string): Promise<string> {
   return (await browser.send('enterCourse', { code, proof: await launch(browser, sub) })).token;
+}
+
+/** The student says that any work under their name is theirs. */
+export async function signInByLaunch(browser: Client, code: string, sub: string): Promise<void> {
+  const by = { kind: 'launch', secret: await launch(browser, sub) };
+  await browser.send('signIn', { code, token: browser.token, by, mine: true });
 }
 
 async function connect(owner: Client): Promise<void> {
@@ -50,11 +56,11 @@ export async function lmsFirstVisit(recording: Recording): Promise<string> {
     await convenor.send('course', { command: { ...answer, person: teachers[0].person } });
   }
 
-  const link = await enterCourse(portal, code, 'launched');
-  await portal.send('signIn', { code, link });
+  await convenor.send('course', { command: { type: 'set-address', address: 'https://lms.example.edu/course/7' } });
+  await signInByLaunch(portal, code, 'launched');
   const task = { kind: 'questions', concepts: ['choosing'], count: 2 };
   await convenor.teach('assign', { task, title: 'Quiz', until: null, scheme: 2 });
-  const sheet = await beginSheet(recording, code, 1, 'Launched', link);
+  const sheet = await beginSheet(recording, code, 1, portal.who);
   await sheet.answer('rw');
   await sendGrades(convenor);
   await hangUp({ convenor, portal });
@@ -64,11 +70,13 @@ export async function lmsFirstVisit(recording: Recording): Promise<string> {
 /** The stored accounts still lead to the class. The LMS has restarted too, and has no columns. */
 export async function lmsReturnVisit(recording: Recording, code: string): Promise<void> {
   const { convenor, portal } = clientsOf(recording, 'convenor', 'portal');
-  for (const sub of ['helper', 'launched']) {
-    await portal.send('enterClass', { code, token: await enterCourse(portal, code, sub) });
-    await portal.send(sub === 'helper' ? 'gradebook' : 'ownTerm', {});
-    await hangUp({ portal });
-  }
+  await portal.send('enterClass', { code, token: await enterCourse(portal, code, 'helper') });
+  await portal.send('gradebook', {});
+  await hangUp({ portal });
+  await signInByLaunch(portal, code, 'launched');
+  await portal.send('enterClass', { code, token: portal.token });
+  await portal.send('ownTerm', {});
+  await hangUp({ portal });
   await convenor.send('enterClass', { code, token: tokenOf('convenor') });
   for (const request of ['course', 'courseRoster', 'sentGrades']) await convenor.send(request, {});
   await hangUp({ convenor });

@@ -2,61 +2,37 @@
  * The part of the marked class for students with several devices, late students and outages. Each student is named after what
  * they do. Unless it says otherwise, a phone comes first and gets half of its answers right, and a laptop gets all of them right.
  */
-import { clientsOf, PROMISE, tokenOf, type Client, type Recording } from './recording.ts';
+import { PIN } from '../support/by-name.ts';
+import { clientsOf, PROMISE, signInByLink, tokenOf, type Client, type Recording } from './recording.ts';
 import { MASTERY_TASK, quizOf, ticketOf } from './scenario-mastery.ts';
 import { hangUp } from './scenario-rooms.ts';
 import { RICH_QUESTION } from './scenario-sections.ts';
-import { finishScene, SCENE_LESSON } from './scenario-term.ts';
+import { SCENE_LESSON } from './scenario-term.ts';
 
 /** They are on the class's first roster. */
 export const DEVICE_STUDENTS = [
   'One Device',
-  'Unknown Only',
   'Homework Only',
-  'Flagged Ticket',
-  'Flagged Unfinished',
-  'Flagged Quiz',
-  'Flagged Lesson',
-  'Flagged Earlier',
-  'Flagged Proven',
-  'Settled Plain',
-  'Settled Chosen',
-  'Settled Reopened',
-  'Paired New',
-  'Paired Worked',
-  'Paired Tries',
-  'Paired Unknown',
-  'Paired Proof',
-  'Paired Mastery',
-  'Split Mastery',
-  'Approved Phone',
-  'Approved Laptop',
+  'Two Devices',
+  'New Pin',
+  'Wrong Pins',
   'Link Mine',
-  'Link Elsewhere',
   'Link Foreign',
   'Link Unopened',
   'Link Replaced',
-  'Moved From',
-  'Moved To',
-  'Moved New',
-  'Discarded Work',
-  'Declared Namesake',
-  'Early Namesake',
   'Merged Tries',
+  'Merged Mastery',
+  'Merge Undone',
+  'Listed Namesake',
+  'Kept Apart',
   'Typing Error',
-  'Many Devices',
-  'Private Windows',
   'Signed Out',
   'Dropped Name',
   'Left Class',
   'Left Returned',
   'Noted Proven',
   'Noted Typed',
-  'Overdue Plain',
-  'Overdue Partial',
-  'Overdue Extended',
   'Open Worksheet',
-  'Open Unknown',
   'Open Lesson',
   'Outage Moved',
   'Outage Extended',
@@ -70,13 +46,9 @@ export const SECOND_WEEKS_STUDENT = 'Second Week';
 /** The tokens of each student's devices, as in `{ 'Link Mine': { phone: '…', link: '…' } }`. */
 type Devices = Record<string, Record<string, string>>;
 
-/** The tokens of each student's worksheets and attempts, under keys such as `phone homework_15`. An attempt has a room. */
-type Work = Record<string, Record<string, { readonly token: string; readonly room?: string }>>;
-
 export interface MarkedClass {
   readonly code: string;
   readonly devices: Devices;
-  readonly work: Work;
 }
 
 const at = (day: number, hour: number, minute = 0) => Date.UTC(2026, 0, day, hour, minute);
@@ -84,8 +56,8 @@ const at = (day: number, hour: number, minute = 0) => Date.UTC(2026, 0, day, hou
 export const QUESTIONS = { kind: 'questions', concepts: ['choosing'], count: 2 };
 export const HALF = 'rw';
 export const ALL = 'r';
-const NONE = 'w';
-const WEEKLY_QUIZZES = 8;
+const WEEKLY_QUIZZES = 3;
+const OTHER_PIN = '730194';
 
 const STEPS = [
   { kind: 'arrive' },
@@ -98,22 +70,28 @@ const STEPS = [
 export const rosterEntryOf = (name: string) => ({ name, id: name.toLowerCase().replace(' ', '.'), email: null });
 
 /** A student's device. Its token is noted in `devices`, where a later visit finds it. */
-function deviceOf(recording: Recording, { code, devices, work }: MarkedClass, name: string, label: string) {
+function deviceOf(recording: Recording, { code, devices }: MarkedClass, name: string, label: string) {
   const who = `${name.replace(' ', '')}-${label}`;
   const client: Client = { ...clientsOf(recording, who)[who], token: devices[name]?.[label] ?? tokenOf(who) };
   const { send, token } = client;
   const { home } = clientsOf(recording, 'home');
   const enter = async () => (await send('enterClass', { code, token })).class;
 
-  /** Returns whether the class knew this device already. */
-  function introduce(): boolean {
-    const isKnown = devices[name]?.[label] !== undefined;
+  /** Returns whether this device is new. */
+  function note(): boolean {
+    const isNew = devices[name]?.[label] === undefined;
     (devices[name] ??= {})[label] = token;
-    return isKnown;
+    return isNew;
+  }
+
+  /** A student's first device chooses her PIN, and a later one gives it. */
+  async function join(fields: object = {}): Promise<void> {
+    const pin = name in devices && !('namesake' in fields) ? { pin: PIN } : { newPin: PIN };
+    if (note()) await home.send('attend', { code, token, name, ...pin, ...fields });
   }
 
   async function attend(): Promise<void> {
-    if (!introduce()) await send('attend', { code, name, token });
+    await join();
     await enter();
   }
 
@@ -121,27 +99,25 @@ function deviceOf(recording: Recording, { code, devices, work }: MarkedClass, na
     await client.study('vote', { discussion: (await enter()).discussion?.number, option: 'b' });
   }
 
-  /** `pattern` is repeated until `count` questions are answered, or else all. */
+  /** `pattern` is repeated until `count` more questions are answered, or else all. */
   async function takeTicket(pattern: string, count?: number): Promise<void> {
     await attend();
     const ticket = ticketOf(recording, client, code);
-    await ticket.answer(''.padEnd(count ?? (await ticket.read()).size, pattern));
+    const { size, answered } = await ticket.read();
+    await ticket.answer(''.padEnd(count ?? size - answered, pattern));
+    await send('hang up');
   }
 
-  /** A new device types its name, and its token is that of its first work too. */
   async function begin(request: 'beginWorksheet' | 'attempt', assignment: number, fields: object = {}) {
-    const caller = introduce() ? { as: token, token: tokenOf(`${who}-${assignment}`) } : { name, token };
     // A connection that has begun much work has to queue, which never ends while the clock stands still.
     await home.send('hang up');
-    const answer = await home.send(request, { code, assignment, ...caller, ...fields });
-    const begun = { token: caller.token, ...(request === 'attempt' && { room: answer.code }) };
-    (work[name] ??= {})[`${label} homework_${assignment}`] = begun;
-    return begun;
+    await join({ fromHome: true });
+    return home.send(request, { code, assignment, token, ...fields });
   }
 
   async function openHomework(assignment: number) {
-    const sheet = await begin('beginWorksheet', assignment);
-    const onSheet = (command?: object) => home.send('worksheet', { code, assignment, ...sheet, command });
+    await begin('beginWorksheet', assignment);
+    const onSheet = (command?: object) => home.send('worksheet', { code, assignment, token, command });
     return { send: onSheet, ...quizOf(recording, onSheet, async () => (await onSheet()).worksheet.quiz) };
   }
 
@@ -151,45 +127,25 @@ function deviceOf(recording: Recording, { code, devices, work }: MarkedClass, na
     return sheet;
   }
 
-  /** Answers the first letter of `SCENE_LESSON`. */
-  async function playLesson(assignment: number, then: 'gives up' | 'finishes' | 'stops'): Promise<void> {
-    const attempt = await begin('attempt', assignment, { role: 'A1' });
-    await client.enter(attempt.room, attempt.token);
+  /** Stops after the first letter of `SCENE_LESSON`. */
+  async function beginLesson(assignment: number): Promise<void> {
+    await client.enter((await begin('attempt', assignment, { role: 'A1' })).code, token);
     await client.wait(2000);
     await client.answer(PROMISE);
-    await client.wait(1000);
-    if (then === 'finishes') await finishScene(client);
-    if (then === 'gives up') await client.act('dawn', { within: 500 });
-    await client.wait();
+    await client.wait(1500);
     await send('hang up');
   }
 
-  async function pairWith(issuer: { readonly token: string }): Promise<void> {
-    introduce();
-    const { pin } = await home.send('offerPin', { code, token: issuer.token });
-    await home.send('pair', { code, token, pin });
-  }
-
-  const declareNamesake = () => home.send('namesake', { code, token });
-  const signOut = () => home.send('dropName', { code, token });
-  return {
-    ...client,
-    attend,
-    vote,
-    takeTicket,
-    openHomework,
-    doHomework,
-    playLesson,
-    pairWith,
-    declareNamesake,
-    signOut,
-  };
+  /** Sends a request that takes the class's code and this device's token. */
+  const ask = (request: string, fields: object = {}, refusal?: string) =>
+    send(request, { code, token, ...fields }, refusal);
+  return { ...client, note, ask, join, attend, vote, takeTicket, openHomework, doHomework, beginLesson };
 }
 
 /** The instructor's requests, and the students' devices. */
 export function castOf(recording: Recording, marked: MarkedClass, instructor = 'teacher') {
-  const { code, devices } = marked;
-  const { [instructor]: teacher, home } = clientsOf(recording, instructor, 'home');
+  const { code } = marked;
+  const { [instructor]: teacher } = clientsOf(recording, instructor);
   const desk = async () => (await teacher.send('enterClass', { code, token: teacher.token })).class;
   const device = (name: string, label: string) => deviceOf(recording, marked, name, label);
   const recordOf = async (name: string) => (await teacher.send('records', {})).records.find((one) => one.name === name);
@@ -198,33 +154,22 @@ export function castOf(recording: Recording, marked: MarkedClass, instructor = '
     await teacher.send('records', { command: { type, record: (await recordOf(name)).record, ...fields } });
   }
 
-  /** The pseudonym of the student's first device with this trust. */
-  async function pseudonymOf(name: string, trust: 'known' | 'unknown'): Promise<string> {
-    return (await recordOf(name)).devices.find((one) => one.trust === trust).who;
+  /** Where both have a try, the later one counts. */
+  async function merge(from: string, into: string): Promise<void> {
+    const pair = { from: (await recordOf(from)).record, into: (await recordOf(into)).record };
+    const { tries } = await teacher.send('mergeTries', pair);
+    const counts = Object.entries(tries).map(([column, { entries }]) => ({ column, who: entries.at(-1).who }));
+    await teacher.send('records', { command: { type: 'merge', ...pair, counts } });
   }
 
-  async function approve(name: string, trust: 'known' | 'unknown'): Promise<void> {
-    await teacher.send('records', { command: { type: 'approve', who: await pseudonymOf(name, trust) } });
-  }
-
-  /** Clears each of the student's flags, and may choose the last try in each cell. */
-  async function settle(name: string, choosesLast: boolean): Promise<void> {
-    const { conflicts } = (await teacher.send('gradebook', {})).gradebook.rows.find((row) => row.name === name);
-    for (const [column, { entries }] of Object.entries(conflicts)) {
-      const seen = entries.map(({ who }) => who);
-      await onRecord(name, 'settle', { column, seen, ...(choosesLast && { counts: seen.at(-1) }) });
-    }
-  }
-
-  async function noteLink(name: string, label = 'link'): Promise<string> {
-    const { record } = await recordOf(name);
-    const { link } = (await teacher.send('links', {})).links.find((one) => one.record === record);
-    (devices[name] ??= {})[label] = link;
-    return link;
-  }
-
+  /** Signs in the student's device `link`. */
   async function signIn(name: string, answer: object = {}): Promise<void> {
-    await home.send('signIn', { code, link: await noteLink(name), ...answer });
+    const { record } = await recordOf(name);
+    const secret = (await teacher.send('links', {})).links.find((one) => one.record === record).link;
+    const browser = device(name, 'link');
+    browser.note();
+    await signInByLink(browser, code, secret, answer);
+    await hangUp({ browser });
   }
 
   /** Returns the assignment's number. */
@@ -245,31 +190,18 @@ export function castOf(recording: Recording, marked: MarkedClass, instructor = '
   const phone = (name: string) => device(name, 'phone');
   const laptop = (name: string) => device(name, 'laptop');
   const link = (name: string) => device(name, 'link');
-  const records = { recordOf, onRecord, pseudonymOf, approve, settle, adjust, extend, noteLink };
-  return { marked, teacher, home, desk, assign, assignLesson, ...records, signIn, device, phone, laptop, link };
+  const records = { recordOf, onRecord, merge, adjust, extend };
+  return { marked, teacher, desk, assign, assignLesson, ...records, signIn, device, phone, laptop, link };
 }
 
 export type Cast = ReturnType<typeof castOf>;
 type Device = ReturnType<typeof deviceOf>;
 
-/** These students take the first ticket and the first quiz on both devices. Only their laptops do the second quiz. */
-const REPEATERS = [
-  'Settled Plain',
-  'Settled Chosen',
-  'Settled Reopened',
-  'Paired Tries',
-  'Approved Laptop',
-  'Moved From',
-  'Moved New',
-  'Discarded Work',
-  'Declared Namesake',
-];
+/** These come by their personal link, and never choose a PIN. */
+const BY_LINK = ['Link Replaced', 'Noted Proven'];
 
-/** These have no device but their personal link, unless their story adds one. */
-const BY_LINK = ['Flagged Proven', 'Paired Proof', 'Link Replaced', 'Noted Proven'];
-
-/** Names that aren't on the roster, which Merged Tries and Typing Error have typed. Only the first is merged. */
-const ALIAS = 'Merged Alias';
+/** Names that aren't on the roster, by the student whose laptop has typed them. */
+const ALIASES = { 'Merged Tries': 'Merged Alias', 'Merged Mastery': 'Mastery Alias', 'Merge Undone': 'Undone Alias' };
 const TYPO = 'Typing Eror';
 
 /** Begins a meeting in which `voters` answer both votes, and goes on to its exit ticket. */
@@ -286,118 +218,66 @@ async function reachTicket({ teacher, desk }: Cast, topic: string, voters: reado
   await hangUp({ ...voters });
 }
 
-async function takeTickets(tries: readonly (readonly [Device, pattern: string])[]): Promise<void> {
-  for (const [device, pattern] of tries) {
-    await device.takeTicket(pattern);
-    await device.send('hang up');
-  }
-}
-
 async function endMeeting({ teacher }: Cast): Promise<void> {
   await teacher.wait(60_000);
   await teacher.teach('go', { from: 3, to: 4 });
 }
 
-/** Two tries are said to be a namesake's, and the third is paired with the phone, which has only voted. */
-async function privateWindows({ device, phone }: Cast): Promise<void> {
-  const name = 'Private Windows';
-  for (const [label, pattern] of Object.entries({ window1: NONE, window2: HALF, window3: ALL })) {
-    const window = device(name, label);
-    await takeTickets([[window, pattern]]);
-    await (pattern === ALL ? window.pairWith(phone(name)) : window.declareNamesake());
-  }
-}
-
+/** Two Devices answers two of the ticket's questions on her phone, and the rest on her laptop. */
 async function firstMeeting(cast: Cast): Promise<void> {
   const { phone, laptop, link } = cast;
   const staysAway = /^(Outage|Sealed|Homework|Dropped|Typing) /;
-  const withoutTicket = ['Unknown Only', 'Flagged Unfinished', 'Paired New', 'Paired Worked', 'Private Windows'];
   const byName = DEVICE_STUDENTS.filter((name) => !BY_LINK.includes(name) && !staysAway.test(name));
-  const onLaptop = ['Unknown Only', 'Flagged Ticket', 'Flagged Unfinished', 'Paired New', 'Paired Worked', ALIAS];
   for (const name of BY_LINK) await cast.signIn(name);
   await reachTicket(cast, 'Devices', [...BY_LINK.map(link), ...byName.map(phone)]);
-  await laptop('Paired New').pairWith(phone('Paired New'));
-  await laptop('Early Namesake').attend();
-  await laptop('Early Namesake').declareNamesake();
-  await phone('Flagged Unfinished').takeTicket(ALL, 2);
-  await phone('Flagged Unfinished').send('hang up');
-  await takeTickets([
-    ...BY_LINK.map((name) => [link(name), HALF] as const),
-    ...byName.filter((name) => !withoutTicket.includes(name)).map((name) => [phone(name), HALF] as const),
-    ...[...REPEATERS, ...onLaptop, 'Early Namesake'].map((name) => [laptop(name), ALL] as const),
-  ]);
-  await laptop('Paired Worked').pairWith(phone('Paired Worked'));
-  await privateWindows(cast);
+  for (const name of BY_LINK) await link(name).takeTicket(HALF);
+  for (const name of byName) await phone(name).takeTicket(HALF, name === 'Two Devices' ? 2 : undefined);
+  for (const name of ['Two Devices', ALIASES['Merged Tries']]) await laptop(name).takeTicket(ALL);
   await endMeeting(cast);
 }
 
-/** Nobody looks at these students' cells. The laptop of Flagged Earlier does the quiz before her phone does. */
-async function unsettledWork({ phone, laptop, link }: Cast, [first, second]: readonly number[]): Promise<void> {
-  for (const name of ['One Device', 'Homework Only', 'Flagged Quiz', TYPO]) await phone(name).doHomework(first, HALF);
-  for (const name of ['Unknown Only', 'Flagged Quiz', 'Flagged Earlier', 'Early Namesake'])
-    await laptop(name).doHomework(first, ALL);
-  await phone('Flagged Earlier').doHomework(first, HALF);
-  await link('Flagged Proven').doHomework(first, HALF);
-  for (const quiz of [first, second]) await laptop('Flagged Proven').doHomework(quiz, ALL);
+async function pins({ phone, laptop }: Cast, [first]: readonly number[]): Promise<void> {
+  for (const name of ['One Device', 'Homework Only', 'New Pin', TYPO]) await phone(name).doHomework(first, HALF);
+  await phone('Two Devices').doHomework(first, HALF, 1);
+  await laptop('Two Devices').doHomework(first, ALL, 1);
+  await laptop('New Pin').join();
+  await laptop('New Pin').ask('setPin', { pin: OTHER_PIN });
+  for (let misses = 0; misses < 3; misses += 1)
+    await laptop('Wrong Pins').ask('attend', { name: 'Wrong Pins', pin: OTHER_PIN }, 'wrong-pin');
+  await hangUp({ ...['New Pin', 'Wrong Pins'].map(laptop) });
 }
 
-/** A third device of Settled Reopened raises the flag again. The laptop of Moved From goes to Moved To, who has tries of her own. */
-async function repeatedWork(cast: Cast, [first, second]: readonly number[]): Promise<void> {
-  const { device, phone, laptop, recordOf, onRecord, pseudonymOf, settle } = cast;
-  for (const name of REPEATERS) {
-    await phone(name).doHomework(first, HALF);
-    for (const quiz of [first, second]) await laptop(name).doHomework(quiz, ALL);
-  }
-  await settle('Settled Plain', false);
-  for (const name of ['Settled Chosen', 'Settled Reopened']) await settle(name, true);
-  await device('Settled Reopened', 'tablet').doHomework(first, NONE);
-  await laptop('Paired Tries').pairWith(phone('Paired Tries'));
-  await cast.approve('Approved Laptop', 'unknown');
-  await laptop('Declared Namesake').declareNamesake();
-
-  await phone('Moved To').doHomework(first, NONE);
-  const takeLaptop = async (name: string, type: string, fields: object = {}) =>
-    onRecord(name, type, { who: await pseudonymOf(name, 'unknown'), ...fields });
-  await takeLaptop('Moved From', 'move-work', { to: (await recordOf('Moved To')).record });
-  await takeLaptop('Moved New', 'move-work');
-  await takeLaptop('Discarded Work', 'discard-work');
-}
-
-async function pairs({ device, laptop, link }: Cast, [first]: readonly number[]): Promise<void> {
-  await laptop('Paired Proof').pairWith(link('Paired Proof'));
-  for (const name of ['Paired New', 'Paired Proof', 'Paired Unknown']) await laptop(name).doHomework(first, ALL);
-  await device('Paired Unknown', 'tablet').pairWith(laptop('Paired Unknown'));
-}
-
-/** Link Mine opens her link on her phone, which gains proof, and Link Elsewhere in another browser. Link Foreign disowns the phone. */
-async function proof(cast: Cast, [first, second]: readonly number[]): Promise<void> {
-  const { marked, phone, link, signIn, noteLink } = cast;
-  const asked = ['Link Mine', 'Link Elsewhere', 'Link Foreign'];
-  for (const name of ['Approved Phone', 'Link Unopened', ...asked]) await phone(name).doHomework(first, HALF);
-  await cast.approve('Approved Phone', 'known');
-  await signIn('Link Mine', { mine: true, token: phone('Link Mine').token });
-  await signIn('Link Elsewhere', { mine: true });
+/** Link Mine says that her phone's work is hers, and Link Foreign that it isn't. */
+async function links(cast: Cast, [first, second]: readonly number[]): Promise<void> {
+  const { phone, link, signIn } = cast;
+  for (const name of ['Link Unopened', 'Link Mine', 'Link Foreign']) await phone(name).doHomework(first, HALF);
+  await signIn('Link Mine', { mine: true });
   await signIn('Link Foreign', { mine: false });
-  for (const name of [...asked, 'Link Replaced']) await link(name).doHomework(second, ALL);
+  for (const name of ['Link Mine', 'Link Foreign', 'Link Replaced']) await link(name).doHomework(second, ALL);
   await link('Link Foreign').doHomework(first, ALL);
-  await noteLink('Link Unopened');
-  marked.devices['Link Replaced']['replaced link'] = link('Link Replaced').token;
   await cast.onRecord('Link Replaced', 'replace-link');
-  await noteLink('Link Replaced');
 }
 
-async function merge({ teacher, phone, laptop, recordOf }: Cast, [first]: readonly number[]): Promise<void> {
-  await phone('Merged Tries').doHomework(first, HALF);
-  await laptop(ALIAS).doHomework(first, ALL);
-  const command = {
-    type: 'merge',
-    from: (await recordOf(ALIAS)).record,
-    into: (await recordOf('Merged Tries')).record,
-  };
-  await teacher.send('records', { command });
+/** Each laptop is another student with the same name. The first stays on the list. */
+async function namesakes({ teacher, laptop, recordOf }: Cast, [first]: readonly number[]): Promise<void> {
+  for (const name of ['Listed Namesake', 'Kept Apart']) {
+    await laptop(name).join({ namesake: true, fromHome: true });
+    await laptop(name).doHomework(first, ALL);
+  }
+  await teacher.send('unclear', { command: { type: 'keep-apart', record: (await recordOf('Kept Apart (2)')).record } });
 }
 
-/** A student with proof and one without each get an override with a note, a note alone, an excuse and an uploaded mark. */
+async function merges({ teacher, phone, laptop, recordOf, merge }: Cast, [first]: readonly number[]): Promise<void> {
+  for (const name of ['Merged Tries', 'Merge Undone']) {
+    await phone(name).doHomework(first, HALF);
+    await laptop(ALIASES[name]).doHomework(first, ALL);
+    await merge(ALIASES[name], name);
+  }
+  const [{ record }] = (await recordOf('Merge Undone')).merged;
+  await teacher.send('records', { command: { type: 'unmerge', record } });
+}
+
+/** A verified student and another each get an override with a note, a note alone, an excuse and an uploaded mark. */
 async function instructorsMarks(cast: Cast, [first, second, third]: readonly number[]): Promise<void> {
   const { teacher, phone, link, recordOf, adjust } = cast;
   const marks = [];
@@ -411,37 +291,31 @@ async function instructorsMarks(cast: Cast, [first, second, third]: readonly num
   await teacher.send('uploads', { command: { type: 'add', title: 'Report', marks } });
 }
 
-/** Signing out makes the server forget only a device that has done nothing. Left Returned then types her name on a laptop. */
+/** Left Returned comes back on a laptop, with her PIN. */
 async function departures({ phone, laptop }: Cast, [first, second]: readonly number[]): Promise<void> {
   for (const name of ['Signed Out', 'Left Class', 'Left Returned']) await phone(name).doHomework(first, HALF);
   await phone('Dropped Name').openHomework(first);
-  for (const name of ['Signed Out', 'Dropped Name']) await phone(name).signOut();
+  await phone('Dropped Name').ask('dropName');
+  await phone('Signed Out').ask('revokeToken');
   for (const device of ['Left Class', 'Left Returned'].map(phone)) {
     await device.attend();
     await device.study('leave');
-    await device.send('hang up');
   }
+  await hangUp({ ...['Dropped Name', 'Signed Out', 'Left Class', 'Left Returned'].map(phone) });
   await laptop('Left Returned').doHomework(second, ALL);
 }
 
 async function homework(cast: Cast, deadline: number): Promise<void> {
-  const { teacher, device, phone, laptop, assign } = cast;
+  const { teacher, phone, laptop, assign } = cast;
   const quizzes = [];
   for (let n = 1; n <= WEEKLY_QUIZZES; n += 1) quizzes.push(await assign(`Quiz ${n}`, QUESTIONS, deadline));
-  for (const part of [unsettledWork, repeatedWork, pairs, proof, merge, instructorsMarks, departures])
-    await part(cast, quizzes);
-  for (const [i, quiz] of quizzes.entries()) await device('Many Devices', `session${i + 1}`).doHomework(quiz, ALL);
+  for (const part of [pins, links, namesakes, merges, instructorsMarks, departures]) await part(cast, quizzes);
 
   const mastery = await assign('Mastery', MASTERY_TASK, deadline);
-  await phone('Paired Mastery').doHomework(mastery, ALL, 1);
-  await laptop('Paired Mastery').doHomework(mastery, ALL, MASTERY_TASK.count);
-  await laptop('Paired Mastery').pairWith(phone('Paired Mastery'));
-  await phone('Split Mastery').doHomework(mastery, ALL, MASTERY_TASK.count - 1);
-  await laptop('Split Mastery').doHomework(mastery, ALL, 1);
-
-  const lesson = await cast.assignLesson('Lesson', deadline);
-  await phone('Flagged Lesson').playLesson(lesson, 'gives up');
-  await laptop('Flagged Lesson').playLesson(lesson, 'finishes');
+  await phone('Merged Mastery').doHomework(mastery, ALL, 1);
+  await laptop(ALIASES['Merged Mastery']).doHomework(mastery, ALL, 2);
+  await cast.merge(ALIASES['Merged Mastery'], 'Merged Mastery');
+  await phone('Merged Mastery').doHomework(mastery, ALL, 1);
   await teacher.teach('set-assignment', { assignment: quizzes[0], open: false, until: deadline });
 }
 
@@ -451,7 +325,7 @@ async function secondMeeting(cast: Cast): Promise<void> {
   await teacher.send('roster', { students: [rosterEntryOf('Added Late')], only: false, mode: 'add' });
   const late = [SECOND_WEEKS_STUDENT, 'Added Late', 'Unlisted Late'].map(phone);
   await reachTicket(cast, 'Latecomers', late);
-  await takeTickets(late.map((one) => [one, ALL] as const));
+  for (const device of late) await device.takeTicket(ALL);
   await endMeeting(cast);
 }
 
@@ -485,32 +359,19 @@ async function betweenOutages(recording: Recording, marked: MarkedClass, deadlin
   await extend('Sealed Extended', sealed, deadline);
 }
 
-/** Unknown laptops answer after the deadline. One has answered a question in time, and one's student has an extension. */
-async function overdueWork({ teacher, laptop, assign, extend }: Cast, deadline: number): Promise<void> {
-  const overdue = await assign('Overdue', QUESTIONS, at(6, 8, 1));
-  await extend('Overdue Extended', overdue, deadline);
-  const partial = await laptop('Overdue Partial').doHomework(overdue, ALL, 1);
-  await teacher.wait(60_000);
-  await partial.answer(ALL);
-  for (const name of ['Overdue Plain', 'Overdue Extended']) await laptop(name).doHomework(overdue, ALL);
-}
-
-/** Work without a deadline that is under way when the server stops. Each worksheet has one answer, and its next question on screen. */
-async function openWork({ phone, laptop, assign, assignLesson }: Cast): Promise<void> {
+/** Work without a deadline that is under way when the server stops. The worksheet has one answer, and its next question on screen. */
+async function openWork({ phone, assign, assignLesson }: Cast): Promise<void> {
   const quiz = await assign('Open quiz', { ...QUESTIONS, count: 3 }, null);
-  for (const device of [phone('Open Worksheet'), laptop('Open Unknown')]) {
-    const sheet = await device.doHomework(quiz, ALL, 1);
-    await sheet.send({ type: 'pose' });
-  }
-  await phone('Open Lesson').playLesson(await assignLesson('Open lesson', null), 'stops');
+  const sheet = await phone('Open Worksheet').doHomework(quiz, ALL, 1);
+  await sheet.send({ type: 'pose' });
+  await phone('Open Lesson').beginLesson(await assignLesson('Open lesson', null));
 }
 
 /** One student uses the time that the outage has added. No later outage touches the rest of this visit's work. */
-async function afterOutages(recording: Recording, marked: MarkedClass, deadline: number): Promise<void> {
+async function afterOutages(recording: Recording, marked: MarkedClass): Promise<void> {
   const cast = castOf(recording, marked);
   const { assignment } = (await cast.desk()).assignments.find(({ title }) => title === 'Moved');
   await cast.phone('Outage Moved').doHomework(assignment, ALL);
-  await overdueWork(cast, deadline);
   await openWork(cast);
 }
 

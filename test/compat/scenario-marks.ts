@@ -2,7 +2,7 @@
  * A class in which every kind of student meets every kind of homework, under every kind of deadline. `record-marks.ts`
  * runs it.
  */
-import { clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
+import { attend, clientsOf, comeBack, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
 import {
   beforeOutages,
   DEVICE_STUDENTS,
@@ -22,7 +22,6 @@ export const ROSTER = ['Zoe', 'Mia', 'Abe', 'Ned', 'Kim', 'Eve'].map((name, i) =
   id: `10${i}`,
   email: `${name.toLowerCase()}@example.org`,
 }));
-const EVES_ID = '105';
 
 export const DEADLINE = Date.UTC(2026, 0, 8);
 const TERMS = [
@@ -105,7 +104,7 @@ async function battlesMeeting(recording: Recording, code: string, meeting: numbe
   await Zoe.act('prepare', { to: ['A1', 'A2', 'A3'], n: 1 });
   await Abe.send('hang up');
   await teacher.wait(60_000);
-  await Kim.send('attend', { code, name: 'Kim', token: Kim.token });
+  await attend(Kim, code, 'Kim');
   await enter(Kim);
   await teacher.teach('go', { from: 1, to: 2 });
   await Zoe.study('vote', { discussion: (await enter(teacher)).discussion?.number, option: 'b' });
@@ -171,8 +170,7 @@ async function secondSchemeMeeting(recording: Recording, code: string, meeting: 
 /** The first meeting is a game. The second has only one student, who is removed after the fifth. */
 async function meetings(recording: Recording, code: string): Promise<void> {
   const { teacher, Zoe, Mia, Abe, Yan, Rex } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Abe', 'Yan', 'Rex');
-  for (const [name, student] of Object.entries({ Zoe, Mia, Abe, Yan }))
-    await student.send('attend', { code, name, token: student.token });
+  for (const [name, student] of Object.entries({ Zoe, Mia, Abe, Yan })) await attend(student, code, name);
   const enter = async (student: typeof Zoe) => (await student.send('enterClass', { code, token: student.token })).class;
   const leave = (student: typeof Zoe) => student.send('hang up');
   for (const student of [Zoe, Mia]) await enter(student);
@@ -181,7 +179,7 @@ async function meetings(recording: Recording, code: string): Promise<void> {
   for (const student of [Zoe, Mia]) await leave(student);
   await teacher.teach('next-meeting', { from: 1 });
   await teacher.send('roster', { students: [rosterEntryOf(SECOND_WEEKS_STUDENT)], only: false, mode: 'add' });
-  await Rex.send('attend', { code, name: 'Rex', token: Rex.token });
+  await attend(Rex, code, 'Rex');
   await enter(Rex);
   await game(recording, code, { s5: 'P1' }, ['Rex']);
   await preparedMeeting(recording, code);
@@ -208,27 +206,21 @@ async function unfinishedMeeting(recording: Recording, code: string): Promise<vo
 
 type Effort = 'opens' | 'gives up' | 'begins' | 'finishes';
 
-/** Eve comes to no meeting, and works twice: under her name, and then on another device under her ID. */
+/** Eve comes to no meeting, and works on two devices. */
 const EFFORTS: readonly (readonly [name: string, Effort])[] = [
   ['Zoe', 'finishes'],
   ['Mia', 'gives up'],
   ['Abe', 'begins'],
   ['Kim', 'opens'],
   ['Eve', 'begins'],
-  [EVES_ID, 'finishes'],
+  ['laptop', 'begins'],
   ['Yan', 'begins'],
 ];
-
-/** Eve's devices type who they are in the first homework. From then on, everybody sends the token with which they began. */
-const callerOf = (name: string, assignment: number) =>
-  assignment === 1 && ['Eve', EVES_ID].includes(name)
-    ? { name, token: tokenOf(name) }
-    : { as: tokenOf(name), token: tokenOf(`${name}-${assignment}`) };
 
 async function playLesson(recording: Recording, code: string, assignment: number, name: string, effort: Effort) {
   const who = `${name}-${assignment}`;
   const { [who]: player } = clientsOf(recording, who);
-  const attempt = await player.send('attempt', { code, assignment, role: 'A1', ...callerOf(name, assignment) });
+  const attempt = await player.send('attempt', { code, assignment, role: 'A1', token: tokenOf(name) });
   await player.enter(attempt.code, attempt.token);
   await player.wait(2000);
   if (effort === 'finishes' || effort === 'begins') await player.answer(PROMISE);
@@ -241,10 +233,10 @@ async function playLesson(recording: Recording, code: string, assignment: number
 
 async function doWorksheet(recording: Recording, code: string, assignment: number, name: string, effort: Effort) {
   const { home } = clientsOf(recording, 'home');
-  const { as, token } = callerOf(name, assignment);
+  const token = tokenOf(name);
   const work = async (command?: object) =>
     (await home.send('worksheet', { code, assignment, token, command })).worksheet;
-  await home.send('beginWorksheet', { code, assignment, as, token });
+  await home.send('beginWorksheet', { code, assignment, token });
   const isQuiz = (await work()).quiz !== null;
   if (isQuiz && effort === 'gives up') await work({ type: 'pose' });
   for (const puzzle of PUZZLES.slice(0, { opens: 0, 'gives up': 0, begins: 1, finishes: 2 }[effort])) {
@@ -260,7 +252,9 @@ async function doWorksheet(recording: Recording, code: string, assignment: numbe
 
 /** Returns the number of assignments. Nobody touches the last one. */
 async function homework(recording: Recording, code: string): Promise<number> {
-  const { teacher } = clientsOf(recording, 'teacher');
+  const { teacher, Eve, laptop } = clientsOf(recording, 'teacher', 'Eve', 'laptop');
+  await attend(Eve, code, 'Eve', { fromHome: true });
+  await comeBack(laptop, code, 'Eve');
   await teacher.teach('keep-lesson', { lesson: SCENE_LESSON });
   const tasks = [
     { kind: 'questions', concepts: ['choosing'], count: 2 },
@@ -326,9 +320,9 @@ async function sections(recording: Recording, code: string): Promise<void> {
     await teacher.teach('assign', { task, title: null, until: DEADLINE });
     await teacher.teach('set-section-deadline', { assignment, section: 'B', until: DEADLINE + 30 * 86_400_000 });
     for (const name of ['Zoe', 'Mia', 'Abe']) {
-      const { as, token } = callerOf(name, assignment);
+      const token = tokenOf(name);
       const work = (command: object) => home.send('worksheet', { code, assignment, token, command });
-      await home.send('beginWorksheet', { code, assignment, as, token });
+      await home.send('beginWorksheet', { code, assignment, token });
       const current = (await work({ type: 'pose' })).worksheet.quiz?.current;
       await work({
         type: 'pick',
@@ -392,7 +386,7 @@ export async function markedClass(recording: Recording): Promise<MarkedClass> {
   const { code } = await teacher.send('openClass', { token, settings: { room: SETTINGS, leftovers: 'bots' } });
   await teacher.send('enterClass', { code, token });
   await teacher.send('roster', { students: [...ROSTER, ...DEVICE_STUDENTS.map(rosterEntryOf)], only: false });
-  const marked = { code, devices: {}, work: {} };
+  const marked = { code, devices: {} };
   await meetings(recording, code);
   const assignments = await homework(recording, code);
   await adjustments(recording, code, assignments);

@@ -1,5 +1,5 @@
 /** The part of the scenario for tracked rules, skipped questions and homework until it is mastered. */
-import { clientsOf, tokenOf, type Client, type Recording } from './recording.ts';
+import { attend, clientsOf, comeBack, tokenOf, type Client, type Recording } from './recording.ts';
 import { hasEnded, playUntil } from './scenario-cunning.ts';
 import { gather, hangUp } from './scenario-rooms.ts';
 
@@ -49,17 +49,17 @@ export function ticketOf(recording: Recording, student: Client, code: string) {
   return quizOf(recording, send, async () => (await enterClass(student, code)).quiz);
 }
 
-function sheetOf(recording: Recording, code: string, assignment: number, name: string, as = tokenOf(name)) {
+function sheetOf(recording: Recording, code: string, assignment: number, name: string) {
   const { home } = clientsOf(recording, 'home');
-  const address = { code, assignment, token: tokenOf(`${name}-${assignment}`) };
+  const address = { code, assignment, token: tokenOf(name) };
   const send = (command?: object, refusal?: string) => home.send('worksheet', { ...address, command }, refusal);
-  const begin = () => home.send('beginWorksheet', { ...address, as });
+  const begin = () => home.send('beginWorksheet', address);
   return { ...quizOf(recording, send, async () => (await send()).worksheet.quiz), send, begin };
 }
 
-/** The student has joined the class with the token `as`, which defaults to `tokenOf(name)`. */
-export async function beginSheet(recording: Recording, code: string, assignment: number, name: string, as?: string) {
-  const sheet = sheetOf(recording, code, assignment, name, as);
+/** The student has joined the class with `tokenOf(name)`. */
+export async function beginSheet(recording: Recording, code: string, assignment: number, name: string) {
+  const sheet = sheetOf(recording, code, assignment, name);
   await sheet.begin();
   return sheet;
 }
@@ -86,7 +86,7 @@ async function trackedBattle(recording: Recording, code: string): Promise<string
 async function restOfTheMeeting(recording: Recording, code: string): Promise<void> {
   const { mentor, Hana, Ilya, borrowed } = clientsOf(recording, 'mentor', 'Hana', 'Ilya', 'borrowed');
   await hangUp(clientsOf(recording, ...STUDENTS.slice(2)));
-  await borrowed.send('attend', { code, name: 'Mona', token: borrowed.token, returning: true });
+  await comeBack(borrowed, code, 'Mona');
 
   await mentor.teach('go', { from: 2, to: 3, ...AS_A_PAGE });
   for (const student of [Hana, Ilya]) {
@@ -138,7 +138,7 @@ export async function masteryFirstVisit(recording: Recording) {
   const { code } = await mentor.send('openClass', { token: mentor.token, plan: PLAN });
   await enterClass(mentor, code);
   for (const student of Object.values(clientsOf(recording, ...STUDENTS))) {
-    await student.send('attend', { code, name: student.who, token: student.token });
+    await attend(student, code, student.who);
     await enterClass(student, code);
   }
   const session = await trackedBattle(recording, code);

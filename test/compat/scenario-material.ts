@@ -1,5 +1,5 @@
 /** The part of the scenario for prepared meetings, drafts, dates, scaled marks and copied material. */
-import { clientsOf, type Recording } from './recording.ts';
+import { attend, clientsOf, type Recording } from './recording.ts';
 import { hangUp } from './scenario-rooms.ts';
 import { PICTURE, RAFT_TASK, RICH_STEPS } from './scenario-sections.ts';
 import { SCENE_LESSON } from './scenario-term.ts';
@@ -81,9 +81,9 @@ async function holdMeetings(recording: Recording, code: string): Promise<void> {
   const { planner } = clientsOf(recording, 'planner');
   const students = clientsOf(recording, 'Cam', 'Dev');
   const { Cam, Dev } = students;
-  for (const [name, { send, token }] of Object.entries({ 'Cam Young': Cam, 'Dev Adler': Dev })) {
-    await send('attend', { code, name, token });
-    await send('enterClass', { code, token });
+  for (const [name, student] of Object.entries({ 'Cam Young': Cam, 'Dev Adler': Dev })) {
+    await attend(student, code, name);
+    await student.send('enterClass', { code, token: student.token });
   }
   await planner.teach('go', { from: 0, to: 1 });
   const solution = recording.solution(PUZZLE);

@@ -1,5 +1,5 @@
 /** The part of the scenario for a discussion of a concept, students' reasons, standings and practice. */
-import { clientsOf, type Client, type Recording } from './recording.ts';
+import { attend, clientsOf, type Client, type Recording } from './recording.ts';
 import { beginSheet } from './scenario-mastery.ts';
 import { hangUp } from './scenario-rooms.ts';
 import { RICH_QUESTION } from './scenario-sections.ts';
@@ -21,7 +21,7 @@ async function enrol(recording: Recording, code: string): Promise<void> {
   const students = STUDENTS.map((name, i) => ({ name, id: `80${i}`, email: null }));
   await reader.send('roster', { students, only: false });
   for (const student of Object.values(clientsOf(recording, ...STUDENTS))) {
-    await student.send('attend', { code, name: student.who, token: student.token });
+    await attend(student, code, student.who);
     await enterClass(student, code);
   }
   const corrected = { name: 'Prudence Holt', id: '899' };

@@ -1,5 +1,5 @@
 /** The part of the scenario for a class's sections, team, pictures and uploads, and its meetings on Raft and the march. */
-import { clientsOf, SETTINGS, tokenOf, type Recording } from './recording.ts';
+import { attend, clientsOf, SETTINGS, signInByLink, tokenOf, type Recording } from './recording.ts';
 import { besiege, gather, hangUp, takeFort } from './scenario-rooms.ts';
 
 /** A PNG file of one grey pixel. */
@@ -92,7 +92,7 @@ async function raftMeeting(recording: Recording, code: string): Promise<void> {
   for (const student of [Lea, Ros]) {
     const { who: name, token } = student;
     const enter = async () => (await student.send('enterClass', { code, token })).class;
-    await student.send('attend', { code, name, token });
+    await attend(student, code, name);
     await enter();
     for (const from of [0, 1]) await head.teach('go', { from, to: from + 1 });
     await student.study('solve', { puzzle: warmUp.puzzle, moves: recording.solution(warmUp.puzzle) });
@@ -103,10 +103,10 @@ async function raftMeeting(recording: Recording, code: string): Promise<void> {
     if (student === Lea) await head.teach('hold-meeting', { from: 1, meeting: 1, section: 'B' });
   }
   const link = (await head.send('links', {})).links.at(-1)?.link;
-  await Sid.send('signIn', { code, link, preview: true });
-  await Sid.send('signIn', { code, link });
-  await Sid.send('enterClass', { code, token: link, attended: 0 });
-  await Sid.send('enterClass', { code, token: link, sitIn: true });
+  await signInByLink(Sid, code, link, { preview: true });
+  await signInByLink(Sid, code, link);
+  await Sid.send('enterClass', { code, token: Sid.token, attended: 0 });
+  await Sid.send('enterClass', { code, token: Sid.token, sitIn: true });
   await head.teach('go', { from: 3, to: 4 });
   await hangUp({ Lea, Ros, Sid });
 }
@@ -116,10 +116,10 @@ async function homework(recording: Recording, code: string): Promise<void> {
   const { head, Lea } = clientsOf(recording, 'head', 'Lea');
   const own = { kind: 'own', questions: [RICH_QUESTION], sealed: true };
   const lesson = { kind: 'course', items: ['one-general'], concepts: [] };
-  const token = tokenOf('leas-sheet');
+  const { token } = Lea;
   for (const [i, task] of [RAFT_TASK, own, lesson].entries()) {
     await head.teach('assign', { task, title: null, until: null });
-    await Lea.send('beginWorksheet', { code, assignment: i + 1, token, as: Lea.token });
+    await Lea.send('beginWorksheet', { code, assignment: i + 1, token });
   }
   await head.teach('set-assignment', { assignment: 1, open: true, until: DEADLINE, seen: { open: true, until: null } });
   await head.teach('set-section-deadline', { assignment: 1, section: 'B', until: Date.UTC(2026, 1, 1), seen: null });
@@ -134,8 +134,7 @@ async function homework(recording: Recording, code: string): Promise<void> {
   }
   await head.teach('correct-key', { assignment: 2, question: 0, key: 'a', keep: true, seen: ['b'] });
   // Nobody enters this room, so the transcript doesn't depend on the lesson's steps.
-  const worksheet = { token, lesson: 'one-general' };
-  await Lea.send('attempt', { code, assignment: 3, role: 'A2', token: tokenOf('leas-lesson'), worksheet });
+  await Lea.send('attempt', { code, assignment: 3, role: 'A2', token, lesson: 'one-general' });
   await head.send('records', { command: { type: 'restart', record: 'r1', assignment: 3 } });
 }
 
@@ -177,8 +176,8 @@ async function startMarch(recording: Recording, code: string) {
 async function marchMeeting(recording: Recording, code: string): Promise<string> {
   const { head } = clientsOf(recording, 'head');
   await head.teach('hold-meeting', { from: 2, meeting: 2, section: 'A' });
-  for (const { send, who, token } of Object.values(clientsOf(recording, ...SECTION_A.slice(1))))
-    await send('attend', { code, name: who, token });
+  for (const student of Object.values(clientsOf(recording, ...SECTION_A.slice(1))))
+    await attend(student, code, student.who);
   const { seats, session } = await startMarch(recording, code);
   await besiege(seats);
   await takeFort(seats);
@@ -248,5 +247,5 @@ export async function sectionsReturnVisit(recording: Recording, stored: Awaited<
   await teamEnters(recording, code);
   await Lea.send('enterClass', { code, token: Lea.token });
   await Lea.send('ownTerm', {});
-  for (const assignment of [1, 2]) await Lea.send('worksheet', { code, assignment, token: tokenOf('leas-sheet') });
+  for (const assignment of [1, 2]) await Lea.send('worksheet', { code, assignment, token: Lea.token });
 }

@@ -1,5 +1,5 @@
 /** The part of the scenario for a class's battles, hints, excuses and the exit ticket's answers. */
-import { clientsOf, tokenOf, type Recording } from './recording.ts';
+import { attend, clientsOf, tokenOf, type Recording } from './recording.ts';
 import { playUntil } from './scenario-cunning.ts';
 import { gather, hangUp } from './scenario-rooms.ts';
 import { RICH_QUESTION } from './scenario-sections.ts';
@@ -102,8 +102,7 @@ export async function seriesFirstVisit(recording: Recording) {
   await captain.send('enterClass', { code, token });
   const students = STUDENTS.map((name, i) => ({ name, id: `50${i}`, email: `${name.toLowerCase()}@example.org` }));
   await captain.send('roster', { students, only: false });
-  for (const student of Object.values(clientsOf(recording, ...STUDENTS)))
-    await student.send('attend', { code, name: student.who, token: student.token });
+  for (const student of Object.values(clientsOf(recording, ...STUDENTS))) await attend(student, code, student.who);
   const session = await twoBattles(recording, code);
   await questions(recording, code);
   await readMarks(recording, session);

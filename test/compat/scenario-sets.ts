@@ -1,5 +1,5 @@
 /** The part of the scenario for sets of battles in a room and in a class, the second marking scheme and calendar days. */
-import { clientsOf, SETTINGS, tokenOf, type Client, type Recording } from './recording.ts';
+import { attend, clientsOf, SETTINGS, tokenOf, type Client, type Recording } from './recording.ts';
 import { hasEnded, playUntil, threeRounds } from './scenario-cunning.ts';
 import { gather, hangUp, openRoom, type Company } from './scenario-rooms.ts';
 import { RICH_QUESTION } from './scenario-sections.ts';
@@ -144,7 +144,7 @@ async function restOfTheMeeting(recording: Recording, code: string): Promise<voi
   const { counting, discussion } = await enterClass(marshal, code);
   await Tess.study('vote', { discussion: discussion?.number, option: 'b' });
   await marshal.teach('go', { from: 3, to: 4, ...SCHEME });
-  await Zed.send('attend', { code, name: 'Zed', token: Zed.token });
+  await attend(Zed, code, 'Zed');
   await enterClass(Zed, code);
   await answer(recording, Tess, code, 2);
   await marshal.teach('go', { from: 4, to: 5, ...SCHEME });
@@ -164,9 +164,9 @@ async function afterTheMeeting(recording: Recording, code: string): Promise<void
   await marshal.teach('next-meeting', { from: 1, recess: true });
   await hangUp({ Tess });
 
-  const sheet = { code, assignment: 1, token: tokenOf('Tess-at-home') };
+  const sheet = { code, assignment: 1, token: Tess.token };
   await Tess.send('look', { code });
-  await Tess.send('beginWorksheet', { ...sheet, as: Tess.token });
+  await Tess.send('beginWorksheet', sheet);
   for (const option of [0, 1]) {
     const current = (await Tess.send('worksheet', { ...sheet, command: { type: 'pose' } })).worksheet.quiz?.current;
     const command = { type: 'pick', question: current?.id, option: current?.question.options[option]?.id };
@@ -199,8 +199,7 @@ export async function setsFirstVisit(recording: Recording) {
     email: `${name.toLowerCase()}@example.org`,
   }));
   await marshal.send('roster', { students, only: false });
-  for (const student of Object.values(clientsOf(recording, ...STUDENTS)))
-    await student.send('attend', { code, name: student.who, token: student.token });
+  for (const student of Object.values(clientsOf(recording, ...STUDENTS))) await attend(student, code, student.who);
   const session = await classSet(recording, code);
   await restOfTheMeeting(recording, code);
   await afterTheMeeting(recording, code);

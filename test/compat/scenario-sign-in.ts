@@ -57,12 +57,15 @@ async function team(recording: Recording): Promise<{ code: string; proof: string
   return { code, proof };
 }
 
+const byAccount = (browser: Client, code: string, secret: string, fields: object = {}, refusal?: string) =>
+  browser.send('signIn', { code, token: browser.token, by: { kind: 'account', secret }, ...fields }, refusal);
+
 export async function signInFirstVisit(recording: Recording) {
   const { founder, browser } = clientsOf(recording, 'founder', 'browser');
   const { code, proof } = await team(recording);
   await founder.send('roster', { students: ROSTER, only: false });
   await signIn(browser, 'ana', { hd: 'example.org' }, 'other-tenant');
-  const ask = async (sub: string) => browser.send('accountLink', { code, proof: await signIn(browser, sub) });
+  const ask = async (sub: string) => byAccount(browser, code, await signIn(browser, sub));
   const answer = async (sub: string, command: object) => {
     await ask(sub);
     const { accounts } = await founder.send('waitingAccounts', {});
@@ -94,12 +97,10 @@ export async function signInReturnVisit(recording: Recording, stored: Awaited<Re
 
   const { accounts } = await founder.send('waitingAccounts', {});
   await founder.send('waitingAccounts', { command: { type: 'match', person: accounts[0]?.person, record: 'r4' } });
-  for (const sub of ['ana', 'ben', 'cho-again', 'guest', 'patient']) {
-    const { link } = await browser.send('accountLink', { code, proof: await proofOf(sub), again: true });
-    await browser.send('signIn', { code, link, preview: true });
-  }
+  for (const sub of ['ana', 'ben', 'cho-again', 'guest', 'patient'])
+    await byAccount(browser, code, await proofOf(sub), { again: true });
   for (const sub of ['cho', 'unwanted'])
-    await browser.send('accountLink', { code, proof: await proofOf(sub), again: true }, 'account-declined');
+    await byAccount(browser, code, await proofOf(sub), { again: true }, 'account-declined');
   await founder.send('records', {});
   await hangUp({ founder, browser });
 }

@@ -1,5 +1,5 @@
 /** The part of the scenario for scenes, two-phase commit, meetings and homework. */
-import { ACCEPTED, clientsOf, PROMISE, SETTINGS, tokenOf, VALLEY, type Recording } from './recording.ts';
+import { ACCEPTED, attend, clientsOf, PROMISE, SETTINGS, tokenOf, VALLEY, type Recording } from './recording.ts';
 
 export const COMMIT_SETTINGS = {
   protocol: 'two-phase-commit',
@@ -117,9 +117,9 @@ async function meetings(recording: Recording) {
     username,
   }));
   await professor.send('roster', { students, only: false });
-  await uma.send('attend', { code, name: 'Uma', token: uma.token }, 'which-student');
-  await uma.send('attend', { code, name: 'Uma', token: uma.token, identifier: 'u1' });
-  await vic.send('attend', { code, name: 'Vic', token: vic.token });
+  await attend(uma, code, 'Uma', {}, 'which-student');
+  await attend(uma, code, 'Uma', { identifier: 'u1' });
+  await attend(vic, code, 'Vic');
   await professor.send('nameStudent', { student: 's2', name: 'Uma', key: 'email:u2@example.org' });
   const enterClass = async (student: typeof uma) =>
     (await student.send('enterClass', { code, token: student.token })).class;
@@ -184,10 +184,9 @@ async function homework(recording: Recording, code: string) {
   await professor.teach('assign', { ...open, lesson: SCENE_LESSON.id, own: true });
   await professor.teach('assign', { ...open, lesson: 'one-general', own: false });
 
-  const person = { code, as: tokenOf('uma') };
-  const work = (assignment: number, command: object) =>
-    sheet.send('worksheet', { code, assignment, token: sheet.token, command });
-  for (const assignment of [1, 2]) await sheet.send('beginWorksheet', { ...person, assignment, token: sheet.token });
+  const uma = { code, token: tokenOf('uma') };
+  const work = (assignment: number, command: object) => sheet.send('worksheet', { ...uma, assignment, command });
+  for (const assignment of [1, 2]) await sheet.send('beginWorksheet', { ...uma, assignment });
   const current = (await work(1, { type: 'pose' })).worksheet.quiz?.current;
   await work(1, { type: 'pick', question: current?.id, option: current?.question.options[1]?.id });
   await work(1, { type: 'pose' });
@@ -195,18 +194,18 @@ async function homework(recording: Recording, code: string) {
 
   const rooms = [];
   for (const [player, student] of [[done, 'uma'] as const, [half, 'vic'] as const]) {
-    const attempt = { code, as: tokenOf(student), assignment: 3, role: 'A1', token: player.token };
+    const attempt = { code, token: tokenOf(student), assignment: 3, role: 'A1' };
     rooms.push((await player.send('attempt', attempt)).code);
-    await player.enter(rooms.at(-1) ?? '');
+    await player.enter(rooms.at(-1) ?? '', attempt.token);
     await player.wait(1000);
     await player.answer(PROMISE);
     await player.wait(1000);
     if (player === done) await finishScene(player);
   }
-  await done.send('attemptEvidence', { code, token: done.token });
+  await done.send('attemptEvidence', { ...uma, room: rooms[0] });
 
   // Nobody enters this room before the restart, so the first visit doesn't depend on the lesson's steps.
-  const builtIn = await begun.send('attempt', { ...person, assignment: 4, role: 'A2', token: begun.token });
+  const builtIn = await begun.send('attempt', { ...uma, assignment: 4, role: 'A2' });
   await begun.wait(3000);
   return { halfway: rooms[1] ?? '', builtIn: builtIn.code };
 }
@@ -252,11 +251,11 @@ export async function termReturnVisit(recording: Recording, stored: Awaited<Retu
   await professor.send('session', { session });
   await readMarks(recording);
   await uma.send('enterClass', { code, token: uma.token });
-  for (const assignment of [1, 2]) await sheet.send('worksheet', { code, assignment, token: sheet.token });
-  await half.enter(halfway);
+  for (const assignment of [1, 2]) await sheet.send('worksheet', { code, assignment, token: uma.token });
+  await half.enter(halfway, tokenOf('vic'));
   await finishScene(half);
   await professor.send('marks', { scope: { assignment: 3 } });
-  await begun.enter(builtIn);
+  await begun.enter(builtIn, uma.token);
   await begun.answer(PROMISE);
 
   const { nia, oz, pia, sam } = clientsOf(recording, 'nia', 'oz', 'pia', 'sam');

@@ -1,5 +1,5 @@
 /** What the recorder does on a release's server. The tests replay its transcripts instead of running it. */
-import { ACCEPTED, clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
+import { ACCEPTED, attend, clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
 import { battlesFirstVisit, battlesReturnVisit } from './scenario-battles.ts';
 import { courseFirstVisit, courseReturnVisit } from './scenario-course.ts';
 import { cunningFirstVisit, cunningReturnVisit } from './scenario-cunning.ts';
@@ -150,7 +150,7 @@ async function classGame(recording: Recording) {
   await teacher.teach('keep', { days: 90 });
   await ada.send('look', { code });
   for (const [student, name] of [[ada, 'Ada'] as const, [ben, 'Ben'] as const, [eve, 'Eve'] as const]) {
-    await student.send('attend', { code, name, token: student.token });
+    await attend(student, code, name);
     await student.send('enterClass', { code, token: student.token });
   }
   await teacher.send('nameStudent', { student: 's2', name: '王本' });
@@ -194,14 +194,10 @@ async function assignment(recording: Recording, code: string) {
   await teacher.teach('set-assignment', { assignment: 1, open: true, until: Date.UTC(2026, 1, 1) });
   await good.send('assignment', { code, assignment: 1 });
   const rooms = [];
-  const players = new Map([
-    [good, { as: tokenOf('ada') }],
-    [idle, { as: tokenOf('ben') }],
-    [deleted, { name: 'Eve' }],
-  ]);
-  for (const [player, who] of players) {
-    const attempt = await player.send('attempt', { code, assignment: 1, ...who, role: 'A1', token: player.token });
-    const { room } = await player.enter(attempt.code);
+  for (const [player, student] of [[good, 'ada'] as const, [idle, 'ben'] as const, [deleted, 'ben'] as const]) {
+    const token = tokenOf(student);
+    const attempt = await player.send('attempt', { code, assignment: 1, role: 'A1', token });
+    const { room } = await player.enter(attempt.code, token);
     await player.wait(2000);
     if (player === good) {
       await player.arrange('reply', { question: 0, answer: false });
@@ -225,7 +221,7 @@ async function administration(recording: Recording) {
   });
   const enterClass = () => tutor.send('enterClass', { code, token: tutor.token });
   await enterClass();
-  await gus.send('attend', { code, name: 'Gus', token: gus.token });
+  await attend(gus, code, 'Gus');
   await gus.send('enterClass', { code, token: gus.token });
   await tutor.teach('seat', { all: true });
   await tutor.teach('close', { room: (await enterClass()).class.rooms[0] });
@@ -234,11 +230,11 @@ async function administration(recording: Recording) {
   await tutor.teach('assign', { lesson: 'one-officer', own: false, title: null, until: null });
   await tutor.teach('drop-assignment', { assignment: 1 });
   await tutor.teach('lock', { on: true });
-  await phone.send('attend', { code, name: 'Hal', token: phone.token }, 'class-locked');
+  await attend(phone, code, 'Hal', {}, 'class-locked');
   await tutor.teach('set-steps', { steps: ['arrive', 'end'].map((kind) => ({ kind, minutes: 5 })) });
   await tutor.teach('go', { from: 0, to: 1 });
   await tutor.teach('hold-wall', { scene: 'code' });
-  await phone.send('attend', { code, name: 'Gus', token: phone.token, returning: true });
+  await attend(phone, code, 'Hal', { fromHome: true });
   await tutor.send('records', { command: { type: 'let-in', students: ['s2'] } });
   await phone.send('enterClass', { code, token: phone.token });
   await phone.study('leave');
@@ -267,7 +263,7 @@ async function defaultAgenda(recording: Recording): Promise<void> {
   const { code } = await lecturer.send('openClass', { token, settings: { room: SETTINGS, leftovers: 'bots' } });
   await lecturer.send('enterClass', { code, token });
   await lecturer.send('roster', { names: ['Max'], only: false });
-  await max.send('attend', { code, name: 'Max', token: max.token });
+  await attend(max, code, 'Max');
   await max.send('enterClass', { code, token: max.token });
   await lecturer.teach('go', { from: 0, to: 1 });
   const [room = ''] = (await lecturer.send('enterClass', { code, token })).class.rooms;
@@ -364,7 +360,7 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
   await teacher.send('lead', { cursor: { session, seq: 2, at: 0, eyes: 'all' } });
   await ada.send('debrief', {});
   await good.send('assignment', { code, assignment: 1 });
-  await good.enter(attempt);
+  await good.enter(attempt, ada.token);
   await teacher.send('recover', { code, passphrase: PASSPHRASE, token: tokenOf('third-link') });
 
   await dee.enter(unfinished.code, unfinished.token);

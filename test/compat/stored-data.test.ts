@@ -33,6 +33,7 @@ import { differences, drive, replay } from './replay.ts';
 import { folderWith, openCopy, openFolder, useEnglishBrowser } from './stored-data.ts';
 import * as todaysPage from './todays-page.ts';
 import { readReleases, readVisit, type Action, type Step } from './transcript.ts';
+import { returnVisitUpgrade } from './upgrade-steps.ts';
 import { columnsOf } from '#client/class/recap/model/timeline.ts';
 
 /** Files of grades, whose rows are compared student by student. marks.test.ts checks their order. */
@@ -65,7 +66,11 @@ describe.each(RELEASES.map((one) => [one.number, one] as const))('release %s', (
   /** Old tokens and links show the same rooms, games and class, and a paused game can be finished. */
   async function expectStoredData(opened: Store | string, check: 'stored' | 'backup' = 'stored'): Promise<void> {
     if (typeof opened === 'string') throw new Error(opened);
-    const replayed = await replay(release, returnVisit, { store: () => opened, start: RETURN_VISIT });
+    const replayed = await replay(release, returnVisit, {
+      store: () => opened,
+      start: RETURN_VISIT,
+      upgrade: returnVisitUpgrade(release),
+    });
     expect(unexplained(number, check, replayed.differences)).toEqual([]);
 
     useEnglishBrowser();

@@ -1,5 +1,4 @@
 /** Homework that was open at an upgrade can still be done, and games of retired modes come to an end. See README.md in this folder. */
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { judgeText } from '#shared/engine/judge/judge.ts';
@@ -9,8 +8,8 @@ import { classStream, sessionStream } from '#shared/host/base/stream-names.ts';
 import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
 import { RETURN_VISIT } from './driver.ts';
-import type { StoredMarks } from './marks-files.ts';
-import { clientsOf, conversationWith, PROMISE, type Client } from './recording.ts';
+import { storedMarks } from './marks-files.ts';
+import { attend, clientsOf, conversationWith, PROMISE, type Client } from './recording.ts';
 import { drive } from './replay.ts';
 import { finishScene } from './scenario-term.ts';
 import { CUSTOM_LESSON } from './scenario.ts';
@@ -30,9 +29,10 @@ async function clientsOn<Name extends string>(store: Store, ...names: Name[]) {
 
 /** The release's class in marks/. Its first homework is an open lesson, which Zoe has finished. Ned has done nothing. */
 async function markedClass({ commit }: Release) {
-  const { code } = JSON.parse(readFileSync(path.join(MARKS_FOLDER, `${commit}.json`), 'utf8')) as StoredMarks;
+  const { code } = storedMarks(commit);
   const { teacher, ned } = await clientsOn(await openCopy(path.join(MARKS_FOLDER, `${commit}.db`)), 'teacher', 'ned');
   const desk = (await teacher.send('enterClass', { code, token: teacher.token })).class;
+  await attend(ned, code, 'Ned', { fromHome: true });
   async function marksOf(student: string, assignment: number) {
     const { columns, rows } = (await teacher.send('gradebook', {})).gradebook;
     const column = columns.findIndex(({ id }) => id === `homework_${assignment}`);
@@ -43,7 +43,7 @@ async function markedClass({ commit }: Release) {
 
 /** Returns the attempt's room. */
 async function beginAttempt(student: Client, code: string, assignment: number, role: string) {
-  const attempt = await student.send('attempt', { code, assignment, name: 'Ned', role, token: student.token });
+  const attempt = await student.send('attempt', { code, assignment, role, token: student.token });
   return (await student.enter(attempt.code)).room;
 }
 
@@ -81,7 +81,7 @@ describe('homework that an earlier release assigned', () => {
       const { assignment, task } = desk.assignments.find((one) => one.open && one.task?.kind === 'puzzles');
       const sheet = { code, assignment, token: ned.token };
       expect(await marksOf('Ned', assignment)).toBeNull();
-      await ned.send('beginWorksheet', { ...sheet, name: 'Ned' });
+      await ned.send('beginWorksheet', sheet);
       for (const puzzle of task.puzzles) {
         const command = { type: 'solve', puzzle, moves: shortestSolution(ALL_PROTOCOLS, puzzle) };
         await ned.send('worksheet', { ...sheet, command });
@@ -126,6 +126,7 @@ describe('homework that an earlier release assigned', () => {
     const { lesson, own } = JSON.parse(lines.at(-1));
     expect(own).toBe(false);
     const { ned } = await clientsOn(store, 'ned');
+    await attend(ned, code, 'Ned', { fromHome: true });
     const room = await beginAttempt(ned, code, 1, 'P1');
     expect(room.lesson).toMatchObject({ id: 'one-officer', own: { questions: lesson.questions } });
   });

@@ -1,4 +1,4 @@
-/** What may be missing: what 0.10.0 still sent for the sake of older programs, and a class's `claims`, which the changelog withdraws. */
+/** What may be missing: what 0.10.0 still sent for the sake of older programs, a class's `claims`, and what described devices. */
 import type { Difference } from './replay.ts';
 
 /** A class's view, in an answer or in a frame. */
@@ -10,6 +10,10 @@ const FIELDS = [
   String.raw`${CLASS}asks\.\d+\.(ask|rooms|closed|shown|truths|asked\.\d+\.(room|seat)|guesses\.\d+\.guess)$`,
   String.raw`\.campaign\.(hunches|firstEdition|(nights|replaced)\.\d+\.players\.\d+\.hunches)$`,
   String.raw` debrief: answer\.asks$`,
+  String.raw`${CLASS}(linksOnly|rosterOnly|proven|records\.unlisted)$`,
+  String.raw`: answer\.records\.\d+\.(devices|unapproved)$`,
+  // These answers repeated the request, or handed out the link.
+  String.raw` (signIn|beginWorksheet): answer\.(code|token)$| accountLink: answer\.link$| enterCourse: answer\.token$`,
 ].map((pattern) => new RegExp(pattern));
 
 export function isWithdrawnField({ at, expected, actual }: Difference): boolean {

@@ -19,6 +19,7 @@ const DIGESTS = {
   7: { lines: [73, 24, 64, 31], digest: '1c23aec4a9faf482' },
   8: { lines: [73, 24, 65, 35], digest: 'ace688798f7c7bee' },
   9: { lines: [73, 24, 72, 39], digest: 'c07b59d724f183c1' },
+  10: { lines: [73, 24, 78, 40], digest: 'acc6475d6bdcd533' },
 };
 
 const LOGS = ['class', 'term', 'prepared', 'battles'];
