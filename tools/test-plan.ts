@@ -65,7 +65,7 @@ const AREAS: Readonly<Record<string, readonly string[]>> = {
   term: [
     'conformance/{standings,whose-work}/*',
     'server/{lms,socket,sign-in}/**/*',
-    'e2e/{assignment,course-homework,keyring,lms,*-links,meetings,namesakes,second-device,sections,sign-*,team,term,two-instructors,upload-marks}',
+    'e2e/{assignment,changing-devices,course-homework,keyring,lms*,*-links,meetings,namesakes,sections,sign-*,team,term,two-instructors,upload-marks,whose-work}',
   ],
   labs: ['server/{programs,commands}/*', 'e2e/{lab,program}'],
   server: ['server/**/*', 'e2e/{kill,public-address,subpath}'],

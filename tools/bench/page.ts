@@ -3,9 +3,10 @@
  *
  * Measures a new visitor on a slow network and a slow phone. Reports the times to first paint, to a working button, and
  * to the course's opening, and what a link to a puzzle or a class costs. A student types a name as soon as there is a field, and presses the
- * button three seconds later. `join.joinedMs` ends at the waiting room. Prints tables, then one line of JSON.
+ * button three seconds later. Their PIN takes as long. `join.joinedMs` ends at the waiting room. Prints tables, then one line of JSON.
  */
 import { chromium, type BrowserContext, type Page } from '@playwright/test';
+import { SIMULATED_PIN } from '#shared/simulation/student.ts';
 import { BUILT_SERVER, buildIfStale } from '../build.ts';
 import { chromiumPath } from '../chromium.ts';
 import { ServerProcess } from './support/server-process.ts';
@@ -34,7 +35,7 @@ const LINE = { offline: false, latency: 150, downloadThroughput: BITS / 8, uploa
 const SLOWER = 4;
 /** A person reads the first page before pressing. */
 const READS_MS = 6000;
-/** How long a student takes to tap the field, type a name and press the button. */
+/** How long a student takes to tap the field, type a name or a PIN, and press the button. */
 const TYPES_MS = 3000;
 
 interface Visit {
@@ -81,9 +82,17 @@ const join = (name: string): string => `
     }).observe({ type: 'paint' });
   });
   let hasField = false;
+  let hasPin = false;
   new MutationObserver(async () => {
     const now = performance.now();
-    if (document.querySelector('main .card')?.textContent.includes('${name}')) notes.joinedMs ??= now;
+    const pin = document.querySelector('input[autocomplete=new-password]');
+    if (pin !== null && !hasPin) {
+      hasPin = true;
+      pin.value = '${SIMULATED_PIN}';
+      pin.dispatchEvent(new Event('input'));
+      setTimeout(() => pin.form.requestSubmit(), ${TYPES_MS});
+    }
+    if (pin === null && document.querySelector('main .card')?.textContent.includes('${name}')) notes.joinedMs ??= now;
     if (hasField || document.querySelector('form input') === null) return;
     hasField = true;
     notes.fieldMs = Math.max(now, await painted);

@@ -21,6 +21,8 @@ const code = 'KPFQVF';
 const tokenOf = (whose: string): string => whose.replace(' ', '-').padEnd(32, '_');
 
 /** As an earlier release stored it: without snapshots, and without the fields of today's marking rule. */
+/** A request can name only a room whose code is well formed. */
+const ATTEMPT_ROOM = 'RM4P22';
 const LINES = syntheticTerm('full', {
   code,
   students: 6,
@@ -32,7 +34,8 @@ const LINES = syntheticTerm('full', {
   hash: (whose) => hashToken(tokenOf(whose)),
 })
   .flat()
-  .map((event) => JSON.stringify(event, (key, value: unknown) => (/^(uniform|ticket)$/.test(key) ? undefined : value)));
+  .map((event) => JSON.stringify(event, (key, value: unknown) => (/^(uniform|ticket)$/.test(key) ? undefined : value)))
+  .map((line) => line.replaceAll('"4p2-1"', `"${ATTEMPT_ROOM}"`));
 
 async function filled(store: Store, lines = LINES): Promise<Store> {
   await store.commit([{ stream: classStream(code), after: 0, lines, commands: [] }]);
@@ -65,8 +68,8 @@ async function past(instructor: LiveInstructor): Promise<readonly object[]> {
     await instructor.request('marks', { scope: { assignment: 4 } }),
     await instructor.request('evidence', { scope: { meeting: 2 }, who: 's3' }),
     await instructor.request('evidence', { scope: { assignment: 1 }, who: 'p3' }),
-    await instructor.request('attemptEvidence', { code, token: tokenOf('4p2-1'), room: '4p2-1' }),
-    await instructor.request('worksheet', { code, assignment: 2, token: tokenOf('p1 2'), command: { type: 'pose' } }),
+    await instructor.request('attemptEvidence', { code, token: tokenOf('s2'), room: ATTEMPT_ROOM }),
+    await instructor.request('worksheet', { code, assignment: 2, token: tokenOf('s1'), command: { type: 'pose' } }),
   ];
   expect(answers.filter(({ ok }) => !ok)).toEqual([]);
   // A worksheet's deadline has the server's time, which differs between visits.
