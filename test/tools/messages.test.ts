@@ -146,6 +146,8 @@ const REFUSAL_PARAMS: Partial<Record<ClientRefusalCode, readonly string[]>> = {
   'name-taken': ['name'],
   'which-student': ['name'],
   'roster-full': ['most'],
+  'bad-pin': ['least', 'most'],
+  'too-many-pins': ['minutes'],
   'too-fast': ['seconds'],
   'too-many': ['seconds'],
   'letter-unknown': ['id'],
