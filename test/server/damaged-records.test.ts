@@ -94,7 +94,7 @@ for (const [kind, create, isThere] of DATABASES)
       `UPDATE names SET member = 'record r5' ${ROBERT}`,
       `UPDATE names SET stream = 's' || substr(stream, 2) ${ROBERT}`,
       `UPDATE names SET sum = (sum | 4) - (sum & 4) ${ROBERT}`,
-      `UPDATE names SET name = 'Ann Wt' WHERE name = 'Ann Wu'`,
+      `UPDATE names SET name = 'Ann Wt' WHERE member = 'p2'`,
       `UPDATE names SET name = '2' WHERE member = 'records'`,
     ];
 
@@ -145,7 +145,9 @@ for (const [kind, create, isThere] of DATABASES)
       await term.records({ ...OVERRIDE, record: 'r1' });
       await term.records({ type: 'restored', record: 'r1' });
       await term.restart(db.open);
-      expect(await state()).toEqual({ ...before, links: expect.anything() });
+      // The PIN and the browsers were lost with the record.
+      const records = before.records.with(0, { ...before.records[0], needsLink: true });
+      expect(await state()).toEqual({ ...before, records, links: expect.anything() });
       expect(await everything()).not.toContain('~~~');
     });
 
@@ -159,8 +161,9 @@ for (const [kind, create, isThere] of DATABASES)
       async (_what, damage, name) => {
         await whileStopped(damage);
         const { damaged } = await term.desk();
-        expect(damaged).toMatchObject([{ name }]);
-        await term.records({ type: 'delete', record: damaged[0].record });
+        // Nothing links the pseudonyms of a record that has vanished, so each is reported.
+        expect(new Set(damaged.map((one) => one.name))).toEqual(new Set([name]));
+        for (const { record } of damaged) await term.records({ type: 'delete', record });
         await term.restart(db.open);
         expect((await term.desk()).damaged).toBeUndefined();
         expect(await everything()).not.toMatch(new RegExp(`~~~|${name}`));

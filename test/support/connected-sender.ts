@@ -8,7 +8,7 @@ export type Reply = { readonly ok: boolean; readonly code?: string; readonly tok
 
 export class ConnectedSender {
   readonly sender: Sender;
-  readonly line: LivePlayer;
+  line: LivePlayer;
   /** Each refusal so far, with the request's name. */
   readonly refusals: { readonly name: string; readonly code: string }[] = [];
   readonly #origin: string;
@@ -27,7 +27,7 @@ export class ConnectedSender {
   }
 
   async ask(name: string, payload: unknown): Promise<Reply> {
-    const answer = await (name.startsWith('/') ? this.#post(name, payload) : this.line.request(name, payload));
+    const answer = await (name.startsWith('/') ? this.#post(name, payload) : this.#request(name, payload));
     if (!answer.ok) this.refusals.push({ name, code: answer.code });
     return answer;
   }
@@ -52,6 +52,18 @@ export class ConnectedSender {
     let text = JSON.stringify(payload);
     for (const [key, standIn] of Object.entries(STAND_INS)) text = text.replaceAll(standIn, own[key]);
     return this.ask(name, JSON.parse(text));
+  }
+
+  /** Signing a browser out makes its rooms reconnect it, and a page then repeats the request. */
+  async #request(name: string, payload: unknown): Promise<Reply> {
+    try {
+      return await this.line.request(name, payload);
+    } catch (error) {
+      if (!this.line.received.some(({ data }) => data === 'moved')) throw error;
+      this.line.close();
+      this.line = new LivePlayer(this.#origin, this.sender.name);
+      return this.line.request(name, payload);
+    }
   }
 
   async #post(route: string, payload: unknown): Promise<Reply> {

@@ -190,7 +190,7 @@ describe('the instructor’s link', () => {
     expect(entered).toMatchObject({ ok: true, room: { you: { host: true } } });
   });
 
-  test('removes somebody who entered a room with the old link while its replacement was being stored', async () => {
+  test('opens no room with the old link while its replacement is being stored there', async () => {
     const slow = moodyStore();
     const other = await startServer({ store: slow });
     const instructor = instructorAt(other);
@@ -208,10 +208,9 @@ describe('the instructor’s link', () => {
     expect(await relinked).toEqual({ ok: true });
     await eventually(() => slow.waiting() === 1, 'the room to be on its way');
     const place = { code: room, token: instructor.token, session: null, have: 0, beside: true } as const;
-    expect(await thief.request('enter', place)).toMatchObject({ ok: true });
+    expect(await thief.request('enter', place)).toMatchObject({ ok: false, code: 'bad-token' });
     slow.slowCommits = false;
     slow.letGo();
-    await thief.until(() => thief.received.some(({ name, data }) => name === 'out' && data === 'removed'), 'being out');
     expect(await thief.request('enter', place)).toMatchObject({ ok: false, code: 'bad-token' });
     await other.close();
   });
@@ -349,6 +348,7 @@ test('a student is never sent the roster, other students’ answers or the instr
     'homework',
     'corrections',
     'termStamp',
+    'hasPin',
     'stalled',
   ];
   const frames = seen.filter(({ name }) => name === 'class');

@@ -77,7 +77,7 @@ test.each([
 ])('in a class of three meetings and three assignments, the refusal of the scope %j is %s', async (scope, code) => {
   const [stage] = stages;
   const replies = await server.send(stage, 'evidence', { scope, who: 's1' });
-  for (const name of ['student without proof', 'owner'])
+  for (const name of ['student with a PIN', 'owner'])
     expect(replies[stage.senders.findIndex((sender) => sender.name === name)]).toMatchObject(
       code ? { code } : { ok: true },
     );

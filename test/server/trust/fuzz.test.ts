@@ -185,12 +185,13 @@ function isWellFormed(json: string, by: string): boolean {
   // Only campus sign-in or a launch can read these, and they may be long.
   if (by.startsWith('"') && ['flow', 'response', 'proof', 'idToken'].some((field) => json.includes(`"${field}":${by}`)))
     return true;
+  if (by.startsWith('"') && json.includes(`"kind":"account","secret":${by}`)) return true;
   const anyText = ['"NaN"', '"\\u0000"'].includes(by);
   const fields = ['name', 'session', 're', 'letter', 'passphrase', 'password', 'title', 'option', 'question'].map(
     (field) => `"${field}":`,
   );
   fields.push('"section":', '"text":', '"evidence":[', '"sessions":[', '"names":[', '"moves":[');
-  fields.push('"issuer":', '"loginHint":', '"state":');
+  fields.push('"issuer":', '"loginHint":', '"state":', '"pin":', '"newPin":');
   if (json.includes('"again":')) fields.push('"seen":');
   if (json.includes('"fresh":')) fields.push('"to":');
   // On a roster an id is any text; that of a command is not.
