@@ -155,6 +155,7 @@ export function hasMarksIn(state: HomeworkState, scope: Scope, who: string): boo
 
 /** A lesson is marked only when it ends, but it is a try from its start. Otherwise one that is going badly could be left for another. */
 function isInLesson(state: HomeworkState, assignment: number, who: Person): boolean {
+  if (state.overdue?.get(assignment)?.has(who)) return false;
   return startOfTry(state, { assignment }, who) !== undefined && lastAttempt(state, assignment, who)?.result === null;
 }
 
