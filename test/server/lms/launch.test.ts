@@ -270,7 +270,8 @@ describe('teachers', () => {
       const [{ person: ravi }] = accepted(await teach('course')).teachers;
       accepted(await teach('course', { command: { type: 'approve', person: ravi, as: 'marker' } }));
       const roleOf = async (token) => accepted(await term.phone.enterClass(code, token)).class.you?.role ?? 'owner';
-      const [inLab, atHome] = [accepted(await enter(sub)).token, accepted(await enter(sub)).token];
+      const inLab = accepted(await enter(sub)).token;
+      const atHome = accepted(await enter(sub)).token;
       const leftOpen = Object.assign(instructorAt(term), { code });
       onTestFinished(() => leftOpen.close());
       accepted(await leftOpen.enterClass(inLab));

@@ -98,7 +98,7 @@ class Page {
   async ask<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<Accepted<Name>> {
     const answer = await this.send(name, request);
     if (!answer.ok) throw new Error(`${name} was refused: ${answer.code}`);
-    return answer as Accepted<Name>;
+    return answer;
   }
 }
 

@@ -156,7 +156,7 @@ const teaching: Trade = async (client, socket) => {
   await ask('roster', { students: ROSTER, only: true });
   const { links } = await ask('links', {});
   const records = links?.map(({ record }) => record) ?? [];
-  await ask('mergeTries', { from: records[0], into: records[1] });
+  await ask('mergeTries', { from: records.at(-1), into: records[0] });
   await ask('unclear', { command: { type: 'merge-all', records } });
   await ask('markHistory', { record: 'r1', column: 'meeting_1' });
   for (const name of ['meeting', 'recap'] as const) await ask(name, { meeting: 1 });

@@ -33,7 +33,7 @@ async function openClass() {
     term.now += days * DAY;
     await term.restart(async () => {
       const { store, now } = term;
-      const nothingLoaded = { loaded: () => null, inUse: () => new Set(), expire: async () => false };
+      const nothingLoaded = { loaded: () => null, inUse: () => new Set(), expire: () => Promise.resolve(false) };
       const deps = { protocols: ALL_PROTOCOLS, clock: systemClock, downtimes: NO_DOWNTIMES };
       await deleteExpired({ ...deps, ...nothingLoaded, store, now, limits });
       return store;
