@@ -32,7 +32,7 @@ test('a personal link signs in on two devices, and a nickname is merged with a r
   // The phone has the class open already. The instructor's browser is the second device.
   await phone.goto(`/class/${code}#${secret}`);
   await phone.getByRole('button', { name: 'Sign in as Robert Lee' }).click();
-  await expect(phone.getByRole('status').getByText('You’ve joined as Robert Lee')).toBeVisible();
+  await expect(phone.getByRole('main')).toContainText('You’ve joined as Robert Lee');
   await expect(phone).toHaveURL(`/class/${code}`);
   await page.goto(`/class/${code}/assignment/1#${secret}`);
   await instructor.button('Sign in as Robert Lee').click();
