@@ -42,8 +42,7 @@ export const WHOLE_HANDLERS = {
     if (classroom === null) return refused('bad-token');
     const hash = hashToken(token);
     const { record } = classroom.personalData.signedInWith(hash) ?? {};
-    const who =
-      classroom.whoHas(hash) ?? (record ? await classroom.admission.bringIn(record, hash) : refused('bad-token'));
+    const who = classroom.whoHas(hash) ?? (record ? await classroom.admission.bringIn(record) : refused('bad-token'));
     if (typeof who !== 'string') return who;
     const mayAttend = record === undefined || (await classroom.admission.mayAttend(record));
     if (who === INSTRUCTOR) await tallyRevisitedWeek(classroom, caller.deps.clock);
