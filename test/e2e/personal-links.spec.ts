@@ -36,7 +36,7 @@ test('a personal link signs in on two devices, and a nickname is merged with a r
   await expect(phone).toHaveURL(`/class/${code}`);
   await page.goto(`/class/${code}/assignment/1#${secret}`);
   await instructor.button('Sign in as Robert Lee').click();
-  await expect(page.getByText('Continue as Robert Lee')).toBeVisible();
+  await expect(page.getByRole('main')).toContainText('You’ve joined as Robert Lee');
   await phone.getByRole('main').getByRole('button', { name: 'My marks' }).click();
   await expect(phone.getByRole('dialog').getByRole('link', { name: 'Open homework' })).toBeVisible();
 });
