@@ -77,8 +77,15 @@ const MARKED_0_12_0: StoredClass = {
     'Merged Alias laptop': 'Merged Tries',
   },
   verified: [
-    ...['Flagged Proven', 'Paired Proof', 'Approved Phone', 'Approved Laptop', 'Link Mine', 'Link Elsewhere'],
-    ...['Link Foreign', 'Link Replaced', 'Noted Proven'],
+    'Flagged Proven',
+    'Paired Proof',
+    'Approved Phone',
+    'Approved Laptop',
+    'Link Mine',
+    'Link Elsewhere',
+    'Link Foreign',
+    'Link Replaced',
+    'Noted Proven',
   ],
   needLink: ['Left Class', 'Left Returned'],
   flagged: {
@@ -128,7 +135,13 @@ const MARKED_0_11_0: StoredClass = {
   },
   moved: MOVED_BY_0_11_0,
   verified: [
-    ...['Waiting Proven', 'Admit Plain', 'Admit Work', 'Admit Device', 'Approved Phone', 'Link Mine', 'Link Foreign'],
+    'Waiting Proven',
+    'Admit Plain',
+    'Admit Work',
+    'Admit Device',
+    'Approved Phone',
+    'Link Mine',
+    'Link Foreign',
     'Many Devices',
   ],
   needLink: [],
@@ -320,7 +333,9 @@ test.each([MARKED_0_11_0, MARKED_0_12_0])(
 describe('after an upgrade from release 0.12.0', () => {
   const start = (...args: Parameters<ReturnType<typeof copyOf>>) => copyOf(MARKED_0_12_0)(...args);
   const { code, devices, work } = storedMarks(COMMITS['0.12.0']);
-  const [MASTERY, OPEN_QUIZ, OPEN_LESSON] = [23, 36, 37];
+  const MASTERY = 23;
+  const OPEN_QUIZ = 36;
+  const OPEN_LESSON = 37;
   const FULL = { participation: 100, understanding: 100 };
 
   /** Adds events that 0.12.0 could have logged next. */
@@ -427,6 +442,19 @@ describe('after an upgrade from release 0.12.0', () => {
       expect(await whose(tokenOf('link'))).toBe('Link Elsewhere');
       expect(await whose(tokenOf('phone'))).toBeUndefined();
     }, withLogged(openings));
+  });
+
+  test('a device with proof stays signed in if its pseudonym has left, and its student is in the class under another', async () => {
+    const server = copyOf(MARKED_0_12_0);
+    let student: string;
+    await server(async ({ asTeacher }) => {
+      const { aliases } = (await asTeacher('records')).records.find(({ name }) => name === 'Approved Laptop');
+      student = aliases.findLast(({ who }) => who.startsWith('s')).who;
+    });
+    await server(
+      async ({ whose }) => expect(await whose(devices['Approved Laptop'].laptop)).toBe('Approved Laptop'),
+      withLogged([{ type: 'withdrew', student, asks: false }]),
+    );
   });
 
   test('a damaged row signs its own student out, and no unknown device in', async () => {
