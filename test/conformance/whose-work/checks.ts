@@ -61,7 +61,8 @@ function checkOwnMarks({ model }: Term, student: Student, own: Gradebook, book: 
   const row = book.rows.find(({ record }) => record === own.rows[0].record);
   const { isVerified } = student.keys;
   for (const column of model.columns) {
-    const [hers, cell] = [shown(own, own.rows[0], column), shown(book, row, column)];
+    const hers = shown(own, own.rows[0], column);
+    const cell = shown(book, row, column);
     const there = `${where} in ${column.id}`;
     if (column.kind === 'upload' && !isVerified) expect(hers, there).toEqual({});
     else if (!model.isSealed(column)) expect(hers, there).toEqual(isVerified ? cell : { ...cell, note: undefined });
@@ -111,7 +112,8 @@ async function checkBrowser(term: Term, token: string, student: Student, book: G
     const { assignment: card } = accepted(await line.ask('assignment', { code: server.code, assignment, as: token }));
     expect(card.open, `whether it is open to ${there}`).toBe(server.now < student.entryIn(column).until);
     const { room, isOver } = student.tryIn(column)?.attempt ?? {};
-    if (column.kind === 'lesson') return void expect(card.attempt, there).toEqual(room && { room, isOver });
+    expect(card.attempt, there).toEqual(room && { room, isOver });
+    if (column.kind === 'lesson') return card.attempt;
     const { worksheet } = await term.ask('worksheet', token, { assignment }, line);
     checkQuiz(worksheet?.quiz, student, column, there);
     return worksheet?.quiz?.current;
@@ -122,7 +124,7 @@ async function checkBrowser(term: Term, token: string, student: Student, book: G
 /** Whatever these requests changed would show in the next check. */
 async function checkSignedOut(term: Term, token: string): Promise<void> {
   const line = term.server.connect();
-  const requests = [
+  const requests: [string, object][] = [
     ['enterClass', {}],
     ['setPin', { pin: '906142' }],
     ...[...term.rooms.keys()].slice(-3).map((room) => ['enter', entering(room)]),

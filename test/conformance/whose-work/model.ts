@@ -118,8 +118,7 @@ export class Student {
     return Math.max(0, ...this.workIn(column).map(({ runs }) => runs.get(concept) ?? 0));
   }
 
-  answer(column: Column, concept: string, isRight: boolean): void {
-    if (column.kind !== 'mastery') return void this.goOn(column).answers.push(isRight);
+  practise(column: Column, concept: string, isRight: boolean): void {
     const run = isRight ? this.runOf(column, concept) + 1 : 0;
     for (const { runs } of this.workIn(column)) runs.delete(concept);
     this.goOn(column).runs.set(concept, run);
@@ -306,8 +305,8 @@ export class Model {
   /** Which of the two buttons takes a student of the list, given whom her name fits. */
   takenBy(student: Student, fits: readonly Student[]): 'merge-all' | 'keep-all-apart' | null {
     const mustChoose = (other: Student, column: Column): boolean => {
-      const [hers, theirs] = [student.entryIn(column), other.entryIn(column)];
-      const clash = (field: string) => new Set([hers[field], theirs[field], undefined]).size === 3;
+      const entries = [student.entryIn(column), other.entryIn(column)];
+      const clash = (field: string) => new Set(entries.flatMap((one) => one[field] ?? [])).size === 2;
       return Boolean(student.tryIn(column) && other.tryIn(column)) || clash('mark') || clash('extension');
     };
     if (fits.some((other) => this.columns.some((column) => mustChoose(other, column)))) return null;

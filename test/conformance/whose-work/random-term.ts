@@ -59,16 +59,17 @@ export function randomSteps(seed: number): Step[] {
     Array.from({ length: count }, () => (random.chance(0.45) ? random.pickFrom(incidents) : random.pick(usual)));
   const { advance, assign, merge, clearList, sendGrades } = instructor;
   const perhaps = (chance: number, ...actions: Action[]): Action[] => (random.chance(chance) ? actions : []);
-  const week = (): Action[] => [
-    ...perhaps(0.7, ...[2, 3, 1, 5].flatMap((count) => [advance, ...some(count, takePart)]), advance),
-    ...[assign, ...some(5, doHomework), assign, ...some(7, doHomework), ...some(3, merge, doHomework), passTime],
-  ];
+  const week = (): Action[] =>
+    [
+      perhaps(0.7, ...[2, 3, 1, 5].flatMap((count) => [advance, ...some(count, takePart)]), advance),
+      [assign, ...some(5, doHomework), assign, ...some(7, doHomework), ...some(3, merge, doHomework), passTime],
+    ].flat();
   const actions = [
-    ...[...Array(4).fill(signIn.join), ...week()],
-    ...[...perhaps(0.8, instructor.uploadRoster), ...week()],
-    ...[...perhaps(0.7, instructor.connect, ...some(4, signIn.launch), sendGrades), ...week()],
-    ...[...some(5, clearList, clearList, merge, signIn.launch), sendGrades],
-  ];
+    [...Array(4).fill(signIn.join), ...week()],
+    [...perhaps(0.8, instructor.uploadRoster), ...week()],
+    [...perhaps(0.7, instructor.connect, ...some(4, signIn.launch), sendGrades), ...week()],
+    [...some(5, clearList, clearList, merge, signIn.launch), sendGrades],
+  ].flat();
   return actions.map((action) => ({ action, seed: random.between(0, 2 ** 30) }));
 }
 

@@ -9,14 +9,14 @@ import { play, randomSteps, shrunk, type Outcome } from './random-term.ts';
 const SEEDS = seedsFrom(1, 120);
 
 const KINDS = [
-  ...['battles', 'ticket', 'one-attempt', 'lesson', 'mastery'].map((work) => `dead phone in ${work}`),
-  ...['anybody', 'roster', 'nobody', 'no-pin'].map((rule) => `typed under ${rule}`),
-  ...['name and PIN', 'wrong-pin', 'too-many-pins', 'new PIN', 'sign out', 'no-pin', 'names-closed', 'not-on-roster'],
-  ...['namesake', 'typing error', 'link', 'replaced link', 'mine', 'not mine'],
-  ...['roster', 'course', 'launch', 'grades sent', 'grades held'],
-  ...['merge', 'chosen try', 'undone merge', 'merge-all', 'keep apart', 'keep-all-apart'],
-  ...['override', 'note', 'uploaded marks', 'work in an extension', 'too late', 'sealed', 'restart'],
-];
+  ['battles', 'ticket', 'one-attempt', 'lesson', 'mastery'].map((work) => `dead phone in ${work}`),
+  ['anybody', 'roster', 'nobody', 'no-pin'].map((rule) => `typed under ${rule}`),
+  ['name and PIN', 'wrong-pin', 'too-many-pins', 'new PIN', 'sign out', 'no-pin', 'names-closed', 'not-on-roster'],
+  ['namesake', 'typing error', 'link', 'replaced link', 'mine', 'not mine'],
+  ['roster', 'course', 'launch', 'grades sent', 'grades held'],
+  ['merge', 'chosen try', 'undone merge', 'merge-all', 'keep apart', 'keep-all-apart'],
+  ['override', 'note', 'uploaded marks', 'work in an extension', 'too late', 'sealed', 'restart'],
+].flat();
 
 const outcomes = new Map<number, Promise<Outcome>>();
 const outcomeOf = (seed: number) => outcomes.getOrInsertComputed(seed, () => play(randomSteps(seed)));

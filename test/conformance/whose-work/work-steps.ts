@@ -80,7 +80,8 @@ async function answer(term: Term, token: string, column: Column, send, isOpen = 
     const option = question.concept === null ? 'ba'[Number(isRight)] : pick(quiz, isRight).option;
     await send({ type: 'pick', question: id, option });
     if (!isOpen) break;
-    student.answer(column, question.concept, isRight);
+    if (column.kind === 'mastery') student.practise(column, question.concept, isRight);
+    else student.goOn(column).answers.push(isRight);
     given.push(isRight);
     await term.server.wait(column.kind === 'mastery' && !isRight ? A_WHILE : 1000);
   }
