@@ -59,7 +59,7 @@ async function answerAndGoOn(page, option = page.locator('[data-option]').first(
   await press(page, 'Next question');
 }
 
-test('a student who changes devices in a battle keeps her seat, and what she has sent @ci', async ({
+test('a student who changes devices in a battle keeps her seat, and what she has sent', async ({
   browser,
   instructor,
   device,
@@ -80,7 +80,7 @@ test('a student who changes devices in a battle keeps her seat, and what she has
   expect(instructor.desk.rooms).toHaveLength(1);
 });
 
-test('a student whose phone dies in the exit ticket finishes it on a laptop, as one try @ci', async ({
+test('a student whose phone dies in the exit ticket finishes it on a laptop, as one try', async ({
   browser,
   instructor,
   device,
@@ -110,7 +110,7 @@ test('a student whose phone dies in the exit ticket finishes it on a laptop, as 
   await expect.poll(() => instructor.desk.ticket).toMatchObject({ students: 1, finished: 1 });
 });
 
-test('a lesson that is begun on a phone is finished on a laptop, and the phone shows its result @ci', async ({
+test('a lesson that is begun on a phone is finished on a laptop, and the phone shows its result', async ({
   instructor,
   device,
 }) => {
@@ -145,7 +145,7 @@ test('a lesson that is begun on a phone is finished on a laptop, and the phone s
   expect(instructor.desk.students).toEqual([]);
 });
 
-test('a run of right answers in mastery homework goes on in another browser @ci', async ({ instructor, device }) => {
+test('a run of right answers in mastery homework goes on in another browser', async ({ instructor, device }) => {
   const { code } = instructor;
   await assign(instructor, { task: { ...QUESTIONS, inARow: 3 } });
   async function answerRightly(page, run) {

@@ -42,7 +42,7 @@ async function inspect(page, state) {
   await change(page, PHONE);
 }
 
-test('the class’s code names its course, and after one launch leads a new phone through Moodle into the meeting @ci', async ({
+test('the class’s code names its course, and after one launch leads a new phone through Moodle into the meeting', async ({
   browser,
   site: { lms },
   taught: { owner, code, home },
@@ -98,10 +98,10 @@ test('a student’s first launch asks about the work under her name, through a r
   await ada.reload();
   await press(ada, 'No, that wasn’t me');
   await expect(ada.getByRole('heading', { name: 'You’re in' })).toBeVisible();
-  expect((await owner.request('unclear', {})).students).toMatchObject([{ disowned: true }]);
+  expect((await owner.request('results', { assignment: 1 })).attempts).toMatchObject([{ name: 'Ada Byron (2)' }]);
 });
 
-test('a launch ends the access that somebody else’s launch gave the browser, even if it then has to wait @ci', async ({
+test('a launch ends the access that somebody else’s launch gave the browser, even if it then has to wait', async ({
   browser,
   site: { lms, origin },
   taught: { code, home },

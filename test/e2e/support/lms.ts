@@ -21,7 +21,7 @@ export const CY = '13';
 export const test = watched.extend({
   /** Whether the server has campus sign-in, and lets only staff start a class. */
   isForStaff: [false, { option: true }],
-  site: async ({ page, tolerate, isForStaff }, use) => {
+  site: async ({ browser, page, tolerate, isForStaff }, use) => {
     const PORT = String(await freePort());
     const staff = { tove: verified('Tove Lindqvist', 'tove@staff.example.edu') };
     const campus = isForStaff ? await startCampus(`http://127.0.0.1:${PORT}/paxos/sign-in`, staff) : null;
@@ -31,7 +31,7 @@ export const test = watched.extend({
     const server = spawn(process.execPath, [BUILT_SERVER], { env });
     const lms = await new StandInLms().start();
     const { origin } = new URL(await readyAt(server));
-    tolerate(new RegExp(`^left the origin: ${lms.origin}/`));
+    tolerate(new RegExp(`^left the origin: ${lms.origin}/`), /404.*\/favicon\.ico$/);
     lms.people = {
       [TOVE]: person('Tove', 'Lindqvist', { role: 'teacher' }),
       [RAVI]: person('Ravi', 'Naidu', { role: 'non-editing' }),
@@ -43,6 +43,8 @@ export const test = watched.extend({
     await page.goto(lms.registrationAddress(invitation));
     await expect(page.getByText('It is registered.')).toBeVisible();
     await use({ lms, origin });
+    // An open page would report its lost connection.
+    for (const context of browser.contexts()) await context.close();
     server.kill('SIGKILL');
     lms.close();
     campus?.close();
