@@ -62,7 +62,8 @@ async function finish(posted: URLSearchParams): Promise<LaunchView | Failure> {
   // Somebody without a role in the course has come too, although the refusal doesn't say who.
   if (reply.ok || reply.code === 'no-course-role') await endOthersAccess(reply.ok ? reply.person : null);
   if (!reply.ok) return reply;
-  const { ok: _, ...launch } = reply;
+  const { proof, person, role, name, title, code } = reply;
+  const launch = { proof, person, role, name, title, code };
   tabStorage.remember(LAUNCH, JSON.stringify(launch));
   return launch;
 }

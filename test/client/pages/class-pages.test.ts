@@ -172,6 +172,13 @@ test('the wrap-up shows the exit ticket’s mark and explains its last answer, i
   expect(screen.queryByText(/Your instructor will start the next game/)).toBeNull();
 });
 
+test('a student who needs a PIN is asked for it while she waits, and not while the games are on', async () => {
+  await come(studentView({ needsPin: true }));
+  expect(await screen.findByRole('heading', { name: 'Choose a PIN' })).toBeTruthy();
+  await show(studentView({ needsPin: true, activity: { kind: 'battles', games: 'on' } }));
+  expect(screen.queryByRole('heading', { name: 'Choose a PIN' })).toBeNull();
+});
+
 describe('waiting and being seated', () => {
   test('a student whose devices were signed out is told so, and not that they were removed', async () => {
     await come(studentView());
