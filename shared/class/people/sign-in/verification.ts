@@ -38,5 +38,8 @@ function withFirstVerification(register: Register, { part, mine }: Verification)
   const own = isDisowned ? withWorkDetached(register, record, { disowned: true, joined: record.joined }) : register;
   const parts = recordOf(own, part)?.parts ?? [];
   const cleared = withFields(own, parts, { ...NO_CREDENTIALS, lockedOut: undefined });
-  return withFields(cleared, [cleared.stored.get(part) ?? []].flat(), { verified: true });
+  // A merged student's link leads to the work that has just been disowned.
+  const others = isDisowned ? (recordOf(cleared, part)?.parts.slice(1) ?? []).filter(({ id }) => id !== part) : [];
+  const unlinked = withFields(cleared, others, { link: undefined });
+  return withFields(unlinked, [unlinked.stored.get(part) ?? []].flat(), { verified: true });
 }

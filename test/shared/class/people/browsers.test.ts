@@ -110,3 +110,12 @@ describe('a merge', () => {
     expect([waysIn(after, 'r1'), waysIn(after, 'r2')]).toEqual([ways, [tokens, OTHER.pin, false]]);
   });
 });
+
+test('a link that a merge took over stops working when the student disowns the merged work', () => {
+  const other = { id: 'r2', pseudonyms: ['s1'], pin: pin('other'), link: 'theirs' };
+  const before = registerOf({ ...listed('Ana'), link: 'hers' }, other);
+  const merged = mergeRecords(before, recordOf(before, 'r2'), recordOf(before, 'r1'));
+  const after = withVerifiedBrowser(merged, { part: 'r1', token: 'phone', mine: false });
+  expect([merged, after].map((register) => partWithLink(register, 'theirs')?.id)).toEqual(['r2', undefined]);
+  expect(partWithLink(after, 'hers').id).toBe('r1');
+});
