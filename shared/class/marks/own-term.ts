@@ -1,4 +1,5 @@
 /** A student's own row of the gradebook, as they may see it. */
+import { changeAdjustment } from '../people/records/adjustments.ts';
 import { isVerified, type StudentRecord } from '../people/records/records.ts';
 import { isCounted, type Gradebook, type GradebookRow } from './gradebook.ts';
 
@@ -10,8 +11,7 @@ export function ownTermOf(book: Gradebook, record: StudentRecord, name: string |
   const columns = book.columns.filter(({ kind }) => verified || kind !== 'upload');
   const isShown = (id: string): boolean => columns.some((column) => column.id === id);
   const adjusted = Object.entries(row.adjusted ?? {}).flatMap(([id, { adjustment, computed }]) => {
-    const { note: _, ...rest } = adjustment;
-    const shown = verified ? adjustment : rest;
+    const shown = verified ? adjustment : changeAdjustment(adjustment, { note: null });
     return isShown(id) && Object.keys(shown).length > 0 ? [[id, { adjustment: shown, computed }] as const] : [];
   });
   const { pending = [], ungraded, damaged } = row;
