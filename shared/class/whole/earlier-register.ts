@@ -1,7 +1,6 @@
 /** Reads the students' records of release 0.12.0 and earlier as today's. They are stored in that form with the next edit. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import { grouped } from '../base/collections.ts';
-import { workIn } from '../evidence/evidence.ts';
 import { withEarlierTriesSettled } from '../marks/whose-work/earlier-tries.ts';
 import { isHomeworkPseudonym } from '../base/people.ts';
 import { recordOf, withoutPseudonyms, type NameOf, type Register } from '../people/records/records.ts';
@@ -39,11 +38,10 @@ function withoutOrphans({ portfolio }: ClassState, register: Register, nameOf: N
   return withoutPseudonyms(register, orphans);
 }
 
-/** The tokens with which pages open their attempts and their unfinished worksheets. */
-function workTokensIn({ attempts, worksheets, portfolio }: ClassState): readonly (WorkToken & { person: string })[] {
+/** The tokens with which pages open their attempts and worksheets. */
+function workTokensIn({ attempts, worksheets }: ClassState): readonly (WorkToken & { person: string })[] {
   const ofSheets = [...worksheets.values()]
     .flatMap((sheets) => [...sheets.values()])
-    .filter(({ assignment, person }) => !workIn(portfolio, { assignment }).get(person)?.activities['homework end'])
     .flatMap(({ person, tokens, devices }) => tokens.map((token) => ({ person, token, device: devices?.[token] })));
   const ofAttempts = [...attempts.values()]
     .filter(({ token }) => !token.startsWith('revoked '))
