@@ -204,7 +204,8 @@ describe('in a class', () => {
   test('a latecomer whose page has yet to load is counted as away from when they joined, not from the class’s start', async () => {
     const [{ code, model }] = await hall.class(plan, 0);
     await hall.pass(100_000);
-    await hall.answerTo(hall.server.connect().ask('attend', { code, name: 'Lee', token: 'l'.repeat(32) }));
+    const lee = { code, name: 'Lee', token: 'l'.repeat(32), newPin: '480516' };
+    await hall.answerTo(hall.server.connect().ask('attend', lee));
     await hall.pass(1000);
     expect(model.view.students[0].awayFor).toBeLessThan(2);
   });
