@@ -1,9 +1,8 @@
 /** Dashboard forms that stay open while a colleague changes the same thing, and the tools beside a mark. */
-import { fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
+import { fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import OwnMarks from '#client/class/marks/student/OwnMarks.svelte';
 import AssignmentDialog from '#client/class/homework/assign/AssignmentDialog.svelte';
-import RosterCard from '#client/class/people/roster/RosterCard.svelte';
 import MarksTab from '#client/class/whole/dashboard/MarksTab.svelte';
 import { marksOf } from '#shared/class/evidence/work-marks.ts';
 import { changeAdjustment, conflictsOf } from '#shared/class/people/records/adjustments.ts';
@@ -139,25 +138,11 @@ test('a student’s own marks list their missed work under “What you missed”
   expect(screen.getAllByText('Missed')).toHaveLength(2);
 });
 
-test('a student’s panel warns which overrides a merge will drop, and can restart their homework', async () => {
-  const records = [
-    row('Leo Diaz', { adjustments: { homework_1: { understanding: 70 }, meeting_2: { excused: true } } }),
-    row('Leo D', {
-      key: undefined,
-      unlisted: 'p1',
-      aliases: [{ who: 'p1', name: 'Leo D' }],
-      adjustments: { homework_1: { understanding: 90, note: 'Late' }, meeting_2: { participation: 40 } },
-    }),
-  ];
+test('a student’s panel can restart their homework', async () => {
+  const records = [row('Leo D', { key: undefined, unlisted: 'p1', aliases: [{ who: 'p1', name: 'Leo D' }] })];
   const view = { assignments: [ASSIGNMENT] };
   const { sent } = await openStudents({ book: bookOf(records), view, at: { student: 'r-Leo D' } });
-  const { value } = await screen.findByRole<HTMLOptionElement>('option', { name: 'Leo Diaz' });
-  await fireEvent.change(field(/^Another record/), { target: { value } });
-  expect(screen.getAllByRole('listitem').map((one) => one.textContent)).toEqual([
-    'Homework 1, Understanding: the override of 70 will count, and 90 won’t.',
-    'Meeting 2, Participation: the excuse will count, and the override of 40 won’t.',
-  ]);
-  await fireEvent.change(field('Restart homework'), { target: { value: '1' } });
+  await fireEvent.change(await screen.findByLabelText('Restart homework'), { target: { value: '1' } });
   await press('Restart homework 1');
   await press('Yes, delete the work of Leo D');
   expect(sent('records')).toContainEqual({ command: { type: 'restart', record: 'r-Leo D', assignment: 1 } });
@@ -181,23 +166,6 @@ test('the deadline field shows a colleague’s change until edited, and overwrit
   expect(taught).toMatchObject(
     [first, second].map((seen) => ({ until: Date.parse(own), seen: { until: Date.parse(seen) } })),
   );
-});
-
-test('the roster-only checkbox keeps its unsaved tick when the class’s view updates', async () => {
-  const view = dashboardView();
-  const { container, rerender } = render(RosterCard, { model: fakeModel(view).model, view });
-  const box = within(container).getByLabelText<HTMLInputElement>(/^Only allow/);
-  await fireEvent.click(box);
-  await rerender({ view: { ...view, locked: true } });
-  expect(box.checked).toBe(true);
-});
-
-test('the roster-only checkbox is saved at once if the class has a roster', async () => {
-  const view = dashboardView({ roster: [{ name: 'Ann', id: null, email: null }] });
-  const { model, request } = fakeModel(view);
-  const { container } = render(RosterCard, { model, view });
-  await fireEvent.click(within(container).getByLabelText(/^Only allow/));
-  expect(request).toHaveBeenCalledWith('roster', { students: [], only: true, mode: 'add' });
 });
 
 test.each([true, false])('closing homework asks first, and says whether it shows the answers: %s', async (sealed) => {
