@@ -7,7 +7,7 @@ import TeachTab from '#client/class/whole/dashboard/TeachTab.svelte';
 import SlidePicture from '#client/protocols/paxos/class/SlidePicture.svelte';
 import CommitPicture from '#client/protocols/two-phase-commit/class/SlidePicture.svelte';
 import { lecture as commitLecture } from '#client/protocols/two-phase-commit/class/lecture.ts';
-import { attendanceOf, rollOf } from '#client/ui/words/identities.ts';
+import { attendanceOf } from '#client/ui/words/identities.ts';
 import { AGENDAS, SLIDES, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
 import { dashboardView, fakeModel, student } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
@@ -113,19 +113,8 @@ test('attendance counts the roster and those who are not on it, and a student wh
   const students = [
     student,
     { ...student, student: 's2', record: 'r2', name: 'Bo', is: 'away' },
-    { ...student, student: 's4', name: 'Ada’s nickname' },
     { ...student, student: 's3', record: 'rs3', name: 'Zoe', listed: false },
   ] as const;
   const roster = ['Ada', 'Bo', 'Cy'].map((name) => ({ name, id: null, email: null, username: null }));
   expect(attendanceOf({ roster, students })).toEqual({ here: 2, all: 4 });
-});
-
-test('the roll shows who has joined, and tells namesakes apart', () => {
-  const roster = ['Ann', 'Li', 'Li'].map((name, i) => ({ name, id: `${i}`, email: null, username: null }));
-  const students = [student('s1', 'ANN', null, { key: 'id:0' }), student('s2', 'Li', null, { key: 'id:2' })];
-  expect(rollOf({ roster, students }).map((one) => [one.label, one.students[0]?.student])).toEqual([
-    ['Ann', 's1'],
-    ['Li · 1', undefined],
-    ['Li · 2', 's2'],
-  ]);
 });

@@ -142,7 +142,10 @@ test('a student’s panel can restart their homework', async () => {
   const records = [row('Leo D', { key: undefined, unlisted: 'p1', aliases: [{ who: 'p1', name: 'Leo D' }] })];
   const view = { assignments: [ASSIGNMENT] };
   const { sent } = await openStudents({ book: bookOf(records), view, at: { student: 'r-Leo D' } });
-  await fireEvent.change(await screen.findByLabelText('Restart homework'), { target: { value: '1' } });
+  const fold = (await screen.findByText('Student record')).closest('details');
+  fold.open = true;
+  await fireEvent(fold, new Event('toggle'));
+  await fireEvent.change(field('Restart homework'), { target: { value: '1' } });
   await press('Restart homework 1');
   await press('Yes, delete the work of Leo D');
   expect(sent('records')).toContainEqual({ command: { type: 'restart', record: 'r-Leo D', assignment: 1 } });
