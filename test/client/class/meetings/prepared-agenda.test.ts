@@ -9,7 +9,7 @@ import CommitPicture from '#client/protocols/two-phase-commit/class/SlidePicture
 import { lecture as commitLecture } from '#client/protocols/two-phase-commit/class/lecture.ts';
 import { attendanceOf } from '#client/ui/words/identities.ts';
 import { AGENDAS, SLIDES, type MeetingStep } from '#shared/class/meetings/agenda/agenda.ts';
-import { dashboardView, fakeModel, student } from '../../support/dashboard.ts';
+import { dashboardView, fakeModel } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 
 afterEach(() => {
