@@ -47,6 +47,7 @@ test('the class’s code names its course, and after one launch leads a new phon
   site: { lms },
   taught: { owner, code, home },
 }) => {
+  await owner.request('course', { command: { type: 'set-address', address: null } });
   const phone = await (await browser.newContext(PHONE)).newPage();
   await phone.goto(`${home}/class/${code}`);
   await expect(phone.getByText('Open this class from your course “Distributed Systems”.')).toBeVisible();

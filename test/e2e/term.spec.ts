@@ -104,7 +104,7 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await page.getByRole('checkbox', { name: /^Excuse/ }).check();
     await page.setViewportSize(PHONE.viewport);
     await look(page, 'term-cell', 'phone');
-    await page.getByLabel(/^Note \(/).press('Enter');
+    await page.getByLabel('Note', { exact: true }).press('Enter');
     await expect(page.getByRole('button', { name: 'Excused' })).toBeFocused();
     await look(page, 'term-gradebook', 'phone');
     await instructor.button('Export grades').click();

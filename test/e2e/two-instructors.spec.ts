@@ -23,7 +23,7 @@ test('neither a stale dialog nor a merge discards what a colleague entered', asy
   const override = page.getByLabel(/^Override.*Understanding/);
   await override.fill('70');
   await adjust('r1', { understanding: 85, note: 'Regraded' });
-  await expect(page.getByLabel(/^Note \(/)).toHaveValue('Regraded');
+  await expect(page.getByLabel('Note', { exact: true })).toHaveValue('Regraded');
   await override.press('Enter');
   await expect(page.getByText('Understanding set to 85', { exact: true })).toBeInViewport();
   await look(page, 'cell-conflict', 'phone');

@@ -78,6 +78,7 @@ import type { MarksDecision } from '#shared/class/marks/types.ts';
 import { hasWorked } from '#shared/class/homework/work-lookup.ts';
 import { typedWorkOf } from '#shared/class/homework/typed-work.ts';
 import type { SignedIn } from '#shared/class/people/sign-in/browsers.ts';
+import { joiningRuleOf } from '#shared/class/people/sign-in/joining.ts';
 import { upgradeRegister } from '#shared/class/whole/earlier-register.ts';
 import type { SignInView } from '#shared/wire/wire.ts';
 import { WhoseWork } from '../marks/whose-work.ts';
@@ -251,7 +252,7 @@ export class Classroom implements RegistryItem {
   }
 
   get joining(): JoiningRule {
-    return this.admission.joining;
+    return joiningRuleOf(this.state, this.course.isConnected);
   }
 
   get turnedAway(): number {

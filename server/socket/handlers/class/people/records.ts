@@ -31,7 +31,10 @@ export const RECORD_HANDLERS = {
     return (
       refusal ??
       respondTo((answer) => {
-        classroom.runInternal({ type: 'joining-set', joining: joiningAfterUpload(classroom.joining, only) }, answer);
+        classroom.runInternal(
+          { type: 'joining-set', joining: joiningAfterUpload(classroom.admission.joining, only) },
+          answer,
+        );
       })
     );
   }),
