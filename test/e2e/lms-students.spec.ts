@@ -50,7 +50,7 @@ test('the class’s code names its course, and after one launch leads a new phon
   await owner.request('course', { command: { type: 'set-address', address: null } });
   const phone = await (await browser.newContext(PHONE)).newPage();
   await phone.goto(`${home}/class/${code}`);
-  await expect(phone.getByText('Open this class from your course “Distributed Systems”.')).toBeVisible();
+  await expect(phone.getByText('Open this class from your course “Distributed Systems” in Moodle.')).toBeVisible();
   await phone.getByLabel('Your name').fill('Ada Byron');
   await press(phone, 'Join class');
   await expect(phone.getByRole('alert')).toContainText('takes no new names');
